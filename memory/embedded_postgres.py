@@ -159,7 +159,10 @@ def _create_cluster(server: SharedServer, binaries: Path, account: LaunchSpec) -
 
 
 def _remove_stale_pid_file(data: Path) -> None:
-    """Remove a killed server's pid file, since Postgres would trust a pid that has been reused."""
+    """Remove a killed server's pid file, since Postgres would trust a pid that has been reused.
+
+    Raises ServerFailed if that process is in fact still running on this data folder.
+    """
     pid_file = data / "postmaster.pid"
     if not pid_file.exists():
         return
@@ -176,7 +179,10 @@ def _remove_stale_pid_file(data: Path) -> None:
 
 
 def _choose_account(folder: Path, binaries: Path) -> LaunchSpec:
-    """Return the command prefix and uid with which Postgres runs."""
+    """Return the command prefix and uid with which Postgres runs as a user other than root.
+
+    Both are empty unless we are root. Raises ServerFailed if neither a user namespace nor the dedicated uid works.
+    """
     if os.geteuid() != 0:
         return LaunchSpec(())
     if not runs_as_other_user(folder):

@@ -240,6 +240,7 @@ def _create_retry_strategy() -> Any:
     class RetryOnRequest(BaseRetryStrategy):
         @override
         def get_retry_decision(self, *, exception: BaseException, job: Any) -> Any:
+            """Retry a cancelled job at once, and a `RetryJob` after its delay. None ends any other failed job."""
             if isinstance(exception, asyncio.CancelledError):
                 return RetryDecision()
             if not isinstance(exception, RetryJob):

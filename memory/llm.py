@@ -46,11 +46,14 @@ class ModelLedger:
             raise LlmOverBudget(_describe_spent(budget, cause))
 
     async def has_budget(self, cause: Cause) -> bool:
-        """Return whether a call with this cause would be sent now."""
+        """Return whether the daily token budgets of the server, the payer and any room allow a call with this cause."""
         return await self._reserve(cause, uuid4(), 0) is None
 
     async def record(self, cost: Cost, dollars: float | None = None, call: UUID | None = None) -> None:
-        """Charge usage to the current cause and to the server, in place of the call's reservation."""
+        """Charge an LLM call's usage to the current payer and room and to the server, in place of its reservation.
+
+        `call` is the ID that was given to `reserve`, if any. `dollars` is None if the price is unknown.
+        """
         attribution = self._attribute(current_cause(), call or uuid4())
         await self._postgres.execute("record_usage", **attribution, **cost.model_dump(), dollars=dollars)
 
@@ -150,12 +153,12 @@ def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
 
 
 async def load_connection(postgres: Postgres) -> str | None:
-    """Return the stored connection, if any."""
+    """Return the encrypted settings of the LLM that the operator connected on the page, or None."""
     return await postgres.fetch_value("llm_connection")
 
 
 async def save_connection(postgres: Postgres, encrypted: str | None) -> None:
-    """Replace the stored connection, or delete it with None."""
+    """Replace the encrypted settings of the connected LLM, or delete them with None."""
     if encrypted is None:
         await postgres.execute("delete_llm_connection")
     else:
@@ -172,19 +175,22 @@ class RedisTrafficStore:
         self._redis = redis
 
     async def load(self, name: str) -> tuple[str, float] | None:
-        """Return the text ("" if there is none) and Redis's time, or None if Redis is unavailable."""
+        """Return the state of the queue `name` ("" if it has none) and Redis's Unix time. None without Redis."""
         if (reply := await self._redis.evaluate(_LOAD, name)) is None:
             return None
         text, seconds, microseconds = reply
         return text, int(seconds) + int(microseconds) / 1e6
 
     async def swap(self, name: str, old: str, new: str, keep_s: float) -> bool | None:
-        """Replace the text for at least `keep_s` if it is still `old`. Return whether it was; None without Redis."""
+        """Replace the state of the queue `name` if it is still `old`, and wake its watchers.
+
+        The new state is kept for at least `keep_s`. Return whether it was replaced, or None without Redis.
+        """
         swapped = await self._redis.evaluate(_SWAP, name, old, new, int(keep_s) + _IDLE_TTL_S)
         return None if swapped is None else bool(swapped)
 
     async def watch(self, name: str, notify: Callable[[], None]) -> None:
-        """Call `notify` whenever the text may have changed, until cancelled."""
+        """Call `notify` whenever the state of the queue `name` may have changed, until cancelled."""
         while True:
             async with self._redis.subscribe(name) as changes:
                 notify()

@@ -120,7 +120,7 @@ class MetricsStore(PostgresStore):
         await self._postgres.execute("put_evaluation", **row, value=value)
 
     async def get_evaluations(self, measure: str) -> dict[str, float]:
-        """Return a metric's latest values by subject."""
+        """Return a metric's latest values by person or, for `entity_f1`, by entity type."""
         return dict(await self._postgres.fetch_all("evaluations", measure=measure))
 
     async def get_selftest(self, person: str) -> SelftestResult:
@@ -129,7 +129,7 @@ class MetricsStore(PostgresStore):
         return SelftestResult.model_validate(dict(rows))
 
     async def list_untested(self) -> list[tuple[str, int]]:
-        """List the people whose twin's stream has grown beyond their `tested_version`, each with its version."""
+        """List the UID and stream version of each person whose twin has new events since its last self-test."""
         return await self._postgres.fetch_all("untested_twins")
 
     async def record_reconciliation(self, report: ReconciliationReport) -> None:

@@ -77,7 +77,10 @@ def add_keepalives(conninfo: str) -> str:
 
 
 async def ping(conninfo: str | None) -> None:
-    """Check the server on a new connection, since the pool may be busy. Do nothing for None."""
+    """Open and close a new connection, which raises if the server is down. Do nothing for None.
+
+    The pool is not used, since it may be busy.
+    """
     if conninfo is not None:
         connection = await psycopg.AsyncConnection.connect(conninfo)
         await connection.close()
@@ -312,7 +315,10 @@ class Postgres:
         return connection
 
     async def _ensure_pool(self, deadline: float) -> "AsyncConnectionPool[Connection]":
-        """Return the pool, opening one if necessary."""
+        """Return the pool, opening one if necessary, with retries until the monotonic time `deadline`.
+
+        Raises SyncError if Postgres stays unreachable or refuses the login.
+        """
         async with self._connect_lock:
             while self._pool is None:
                 try:

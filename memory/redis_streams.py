@@ -179,7 +179,7 @@ class RedisStreams:
 
 
 async def _ping(address: str | None) -> None:
-    """Ping on a new connection."""
+    """Ping Redis on a new connection, which raises if it is down. Do nothing for None."""
     if address is not None:
         async with _create_client(address) as client:
             await client.execute_command("PING")

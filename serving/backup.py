@@ -113,6 +113,7 @@ def _unpack(file: Path, folder: Path) -> None:
 
 
 def _require_embedded_postgres(settings: Settings) -> None:
+    """Raise ServerFailed if the settings name an external Postgres."""
     if settings.stores.postgres_url:
         raise ServerFailed("The journal is in an external Postgres. Use pg_dump and pg_restore instead.")
 

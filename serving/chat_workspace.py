@@ -50,7 +50,10 @@ class ChatWorkspace:
         return [*projects, *map(_describe_target, await self._list_recent(person))]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
-        """Report on a room, by default the newest with a result."""
+        """Report a room's result, the person's own ratings in it, its record and its messages, for a chat answer.
+
+        By default it is their newest room with a result. Raises RequestError (404) if they take part in no such room.
+        """
         view = await self._load_room(person, room)
         state = view.build_state()
         history = view.history
@@ -79,7 +82,10 @@ class ChatWorkspace:
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
-        """List the person's questions, and then one notification about each other room or invitation."""
+        """List the person's open questions, then the notifications that are unread or call for action.
+
+        There is at most one notification for each room or project, and none for a room that has a question.
+        """
         questions = await list_questions(self._services, self._act_as(person), person)
         inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         results = await self._cite_questions(questions)
@@ -93,12 +99,18 @@ class ChatWorkspace:
         return results
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
-        """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
+        """Describe the decisions and votes that conflict with the entries with these IDs, newest room first.
+
+        The person then counts as notified of them.
+        """
         questions = await report_conflicts(self._services, self._act_as(person), person, entries)
         return await self._cite_questions(questions)
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
-        """Say what the twin recommends, then describe each option, best first."""
+        """Have the twin make and store a recommendation, and return it as results for the chat.
+
+        They are its summary, each option from best to worst, and a list to pick from those that are not ruled out.
+        """
         project = (await self._find_project(person, tool.project)).id if tool.project else None
         body = RecommendationIn.model_construct(
             person=person, project=project, context=tool.question, options=list(tool.options) or None
@@ -232,7 +244,7 @@ def _name_others(person: str, project: ProjectSummary) -> list[str]:
 
 
 def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person: str) -> Mapping[str, Rating]:
-    """Replace the ratings on combinations with those on their parts, which is what people mark.
+    """Return a person's ratings by "issue: candidate", in place of those on whole `options`, as people mark them.
 
     Combinations stay if the person scored them, or if they are ruled out for a reason that no part has. An open secret
     poll shows no `options`, so it always gives the parts.

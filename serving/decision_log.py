@@ -62,7 +62,7 @@ class DecisionLog:
         return [FoundDecision.build(decision, at, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
     async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
-        """Say what later decisions have done to a closed room's result. Empty if nothing.
+        """Say whether later decisions have replaced a closed room's result or may contradict it. Empty if neither.
 
         Args:
             with_quotes: Name those decisions. Not for guests, nor for text that is stored.
@@ -120,7 +120,10 @@ class ProjectLog(DecisionRows):
         return {decision: [facts[place].text for place in places] for decision, places in found.items()}
 
     async def search_standing(self, query: str, limit: int) -> list[LinkedDecision]:
-        """Search the standing decisions. A room asks again with each vote, so the IDs found at a revision are kept."""
+        """Return up to `limit` decisions that still hold and match the query, best first.
+
+        A room asks again with each vote, so the IDs found are cached until the log changes.
+        """
         key = derive_id("ranking", self.project, str(self.revision), str(limit), query).hex
         if ids := self._rankings.get(key):
             return sorted(await self.find(ids), key=lambda decision: ids.index(decision.id))
@@ -132,7 +135,11 @@ class ProjectLog(DecisionRows):
         return found
 
     async def _search_facts(self, query: str, at: datetime | None, limit: int) -> list[Fact]:
-        """Search the facts that held at a time, or all. With unprojected decisions, only similarity ranks them all."""
+        """Search the graph for facts about decisions that held at a time, or at any time for None, best first.
+
+        The facts of decisions that the graph still lacks are added, beyond `limit`. All are then ranked by similarity
+        alone.
+        """
         group = project_group(self.project)
         days = 0 if at else (END_OF_TIME - EPOCH).days
         facts = await self.graph.search(
@@ -157,7 +164,7 @@ def _holds_at(fact: Fact, at: datetime | None) -> bool:
 
 
 def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
-    """Return an entry for each closing of a room that decided something, or for a typed `decision` in the context.
+    """Return a log entry for each closing of a room that decided something, or for a decision in the context.
 
     Args:
         events: A room's whole stream, or a context entry and the one that replaced it, if any.
@@ -257,7 +264,10 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
 
 
 def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
-    """Return the parts of a result, each of which can be overturned alone."""
+    """Return the texts of a result's parts, each of which can be overturned alone.
+
+    Empty without a winner, or if there is only one part and it is not a plan's.
+    """
     if result.winner is None:
         return ()
 

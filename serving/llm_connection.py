@@ -103,7 +103,7 @@ class ActiveLlm:
         return LlmState(status="offline")
 
     async def read_budget(self) -> BudgetStatus:
-        """Return how much is left of the server's daily budget."""
+        """Return whether the server's daily token budget is "ok", too "low" for background work, or "spent"."""
         if not self.name:
             return "ok"
 
@@ -118,7 +118,10 @@ class ActiveLlm:
         return estimate_dollars(self.settings.llm, cost) if self.settings.llm else None
 
     async def refresh(self) -> None:
-        """Pick up a change of the stored connection."""
+        """Switch to the LLM connection that is stored in Postgres, if it has changed.
+
+        It looks at most once per `_MAX_AGE_S`, and never if the environment names an LLM.
+        """
         started = time.monotonic()
         if self._environment.has_model or started - self._checked_at < _MAX_AGE_S:
             return
@@ -134,7 +137,7 @@ class ActiveLlm:
             self._model = None
 
     async def save(self, connection: LlmConnection | None) -> None:
-        """Replace the stored connection, or delete it with None."""
+        """Replace the stored LLM connection, or delete it with None, and wait until every process would see that."""
         await save_connection(self._postgres, self._encrypt(connection) if connection else None)
         await asyncio.sleep(_MAX_AGE_S * 1.1)  # Timers may fire slightly early.
         await self.refresh()

@@ -55,12 +55,16 @@ def _list_search_texts(proposal: RoomQuestion) -> list[str]:
 
 
 def add_unnamed(question: str, labels: Iterable[str]) -> str:
-    """Return a question, followed by the labels that it lacks."""
+    """Return a search text: the question, followed by those option labels that it does not already contain."""
     return " ".join([question, *(label for label in labels if label.casefold() not in question.casefold())])
 
 
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
-    """Return the decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
+    """Cite the standing decisions of other rooms that bear on a query, and their items, oldest first.
+
+    A short log is cited in full. Otherwise these are the best matches for the query's texts within `_MAX_CHARACTERS`,
+    plus those that it already cites. Raises RetrievalError.
+    """
     newest = await log.list_held(END_OF_TIME, _MATCHES_PER_QUERY + 1)
     ranked = list(_cite_standing(newest, query)) if len(newest) <= _MATCHES_PER_QUERY else None
     if ranked is None or _count_chars([*chain(*ranked)]) > _MAX_CHARACTERS:
@@ -81,7 +85,10 @@ async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[Decision
 
 
 def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Iterator[list[DecisionSource]]:
-    """Yield the sources of each decision of another room that would stand without the asking room."""
+    """Yield the citations of each decision of another room that would still hold without the asking room.
+
+    Versions of the same plan are skipped, and so are decisions that do not bind, unless `query.with_unsettled`.
+    """
     for linked in found:
         later = [successor for successor in linked.later if successor.entry.decision.room_id != query.room]
         decision = linked.replace(later=later).resolve()
@@ -137,7 +144,7 @@ class ProjectContextService:
     async def load_sources(
         self, project: str, question: str, query: DecisionQuery | None = None
     ) -> list[ContextSource]:
-        """Return document passages (only with an LLM), standing decisions, and then the entries.
+        """Return a project's context for a question: passages (only with an LLM), standing decisions, then entries.
 
         Later sources take precedence, so the entries of the project's owner come last.
 

@@ -32,6 +32,7 @@ class _Proxy:
     _path: tuple[str, ...] = ()
 
     def __getattr__(self, name: str) -> "_Proxy":
+        """Return a proxy for the attribute `name` of this one, without calling the host."""
         return _Proxy(self._host, (*self._path, name))
 
     async def __call__(self, *args: object, **kwargs: object) -> Any:
@@ -66,6 +67,7 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
         model = meter_and_cache(client, settings, factory.adapters.ledger)
 
     async def open_workspace() -> Any:
+        """Have the host open the chat tools' workspace, and return a proxy to it."""
         await factory.open_workspace()
         return factory.workspace
 

@@ -74,7 +74,10 @@ class AccountStore(PostgresStore):
         await self._postgres.execute("set_account_policy", **policy.model_dump())
 
     async def load_rights(self, person: str) -> AccountRights:
-        """Return the rights of a person who is not an operator. They need not have registered yet."""
+        """Return whether a person may create projects and invite people, by the policy and their exceptions.
+
+        It is for people who are not operators. They need not have registered yet.
+        """
         [row] = await self._postgres.fetch_all("account_rights", person=person)
         return parse_row(AccountRights, row)
 
@@ -92,7 +95,10 @@ class AccountStore(PostgresStore):
         return parse_row(Account, row)
 
     async def change(self, person: str, change: AccountChange) -> None:
-        """Store the fields that were given, if the account exists. A suspension also revokes its credentials."""
+        """Store the fields that were given, if the account exists.
+
+        A suspension also revokes its credentials, and a ban on creating projects deletes its invitation links.
+        """
         values = change.model_dump() | {"person": person, "given": list(change.model_fields_set)}
 
         async def work(connection: Connection) -> None:

@@ -84,7 +84,10 @@ class LinkStore:
         return [id for (id,) in await self._postgres.fetch_all("shared_links", stream=room_address(room))]
 
     async def move(self, room: str, to: str) -> None:
-        """Make the links of `list_shared`, also expired ones, lead `to` another room for at least `LINK_DAYS`."""
+        """Redirect a room's links, and those by which its people came, to the room with the ID `to`.
+
+        All of them, also expired ones, then work for at least `LINK_DAYS`.
+        """
         ids = await self.list_shared(room)
         until = self._clock.now() + timedelta(days=LINK_DAYS)
         await self._postgres.execute("move_invitation_links", ids=ids, to=room_address(to), until=until)
@@ -98,7 +101,7 @@ class LinkStore:
         await self._postgres.execute("drop_invitation_link", project=project, id=id)
 
     async def drop_seats(self, project: str, id: str) -> None:
-        """End a link's requests for seats, and its guests' access even to a room that is cancelled."""
+        """Delete the seat requests made through a link, and end its guests' access, even to a cancelled room."""
         await self._postgres.execute("drop_link_seats", project=project, link=id)
 
 

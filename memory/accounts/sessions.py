@@ -53,11 +53,18 @@ class SessionStore(PostgresStore):
     """Stores browser sessions, revocations and operators. All methods raise `SyncError` if Postgres fails."""
 
     async def check_token(self, token: SignInToken) -> None:
-        """Raise RequestError if its person is suspended (401), or it was revoked (404) or has been used (409)."""
+        """Check that a sign-in token can still be used, without using it up.
+
+        Raises RequestError if its person is suspended (401), or it was revoked (404) or has been used (409).
+        """
         await self._postgres.run(lambda connection: _check_token(connection, token, token.person, new_transaction()))
 
     async def start(self, token: SignInToken, person: Person, *, is_new: bool = False) -> None:
-        """Start a session, in one transaction with creating a person who `is_new`. Raises like `check_token`."""
+        """Use up a sign-in token to start a person's session. A set-up token also makes them an operator.
+
+        A person who `is_new` is created in the same transaction. Raises like `check_token`, or with 409 if they cannot
+        be created.
+        """
         transaction = new_transaction()
         values = token.model_dump() | person.model_dump() | {"person": person.uid, "transaction_id": transaction}
 

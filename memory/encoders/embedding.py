@@ -71,6 +71,7 @@ class LocalEmbedder:
 
 @cache
 def _load_truncating_tokenizer(encoder: HubModel) -> Tokenizer:
+    """Load an encoder's tokenizer, set to cut each text after `_MAX_TOKENS` tokens."""
     tokenizer = load_tokenizer(encoder)
     tokenizer.enable_truncation(_MAX_TOKENS)
     return tokenizer

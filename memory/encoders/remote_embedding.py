@@ -90,7 +90,10 @@ class OpenAIEmbedder:
         return self._normalise(rows, len(texts))
 
     async def _send(self, texts: Sequence[str], timeout_s: float, permit: Permit) -> list[list[float]]:
-        """Make one HTTP request, and return its raw vectors in order. The permit gets the reported rate limits."""
+        """Make one HTTP request, and return its raw vectors in order. The permit gets the reported rate limits.
+
+        Any failure, including a timeout, is raised as an `LlmError`.
+        """
         try:
             async with asyncio.timeout(timeout_s):
                 response = await self._client.embeddings.with_raw_response.create(
@@ -109,14 +112,14 @@ class OpenAIEmbedder:
         return [row.embedding for row in rows]
 
     async def _request_in_halves(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:
-        """Split a refused batch, and keep the smaller size if that helped."""
+        """Embed a refused batch as two halves. If that works, limit later batches to the smaller size."""
         half = (len(texts) + 1) // 2
         vectors = await self._request(texts[:half], timeout_s) + await self._request(texts[half:], timeout_s)
         self._batch_size = min(self._batch_size, half)
         return vectors
 
     async def _request_long_text(self, text: str, timeout_s: float) -> list[list[float]]:
-        """Average the halves of a text that may exceed the model's context."""
+        """Embed both halves of a text that may exceed the model's context, and return their mean as the only vector."""
         middle = len(text) // 2
         halves = await self._request([text[:middle]], timeout_s) + await self._request([text[middle:]], timeout_s)
         return self._normalise([np.mean(halves, axis=0).tolist()], 1)

@@ -26,7 +26,9 @@ _SEGMENTS = "SELECT name FROM pg_ls_waldir() WHERE length(name) = 24"
 
 
 async def compact(conninfo: str) -> list[str]:
-    """Rewrite every table that holds personal data, locking each in turn.
+    """Purge deleted rows from Postgres' files by rewriting every table with personal data, locking each in turn.
+
+    As a superuser, also purge the planner's statistics and the write-ahead log.
 
     Returns:
         A sentence for each place where deleted data may remain, for the erasure receipt.

@@ -85,7 +85,10 @@ class JournalRewrite:
     async def find_file_events(
         self, person: str, files: Iterable[str], kind: str | None = None, transactions: Iterable[str] = ()
     ) -> list[str]:
-        """Return the IDs of a person's events from these files or importing transactions, with projects' copies."""
+        """Return the IDs of a person's events from these files or importing transactions, with projects' copies.
+
+        With `kind`, only events of that kind are returned. Files are named by SHA-256.
+        """
         refs = [f"file/{sha256}" for sha256 in files] + [f"import/{id}" for id in transactions]
         return await self.fetch_ids("file_events", person=person, refs=refs, kind=kind)
 

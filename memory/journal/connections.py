@@ -148,7 +148,10 @@ class ConnectionStore:
         return (await connection.execute(SQL["connection_polled"], values)).rowcount > 0
 
     async def advance(self, source: SourceConnection, cursor: Mapping[str, Any], *, is_last: bool = True) -> bool:
-        """Save the cursor of a poll that found nothing. Return False if the source has changed since."""
+        """Save the cursor of a poll that found nothing. Return False if the source has changed since.
+
+        `is_last` says that this batch ends the poll, which sets `polled_at`.
+        """
         return await self._postgres.run(
             lambda connection: self.record_poll(connection, source, cursor, is_last=is_last)
         )

@@ -31,7 +31,7 @@ class DecisionStore:
     derive: Callable[[Sequence[StoredEvent]], list[LogEntry]]
 
     async def catch_up(self, project: str) -> tuple[int, dict[int, LinkedDecision]]:
-        """Derive the decisions in a project's backlog.
+        """Derive and store the decisions of a project's rooms and context entries that have changed.
 
         Returns:
             The log's latest revision, and the decisions that the graph lacks, by their revision.
@@ -49,7 +49,11 @@ class DecisionStore:
     async def mark_unprojected(
         self, project: str | None, ids: list[str] | None = None, but: Sequence[str] = ()
     ) -> None:
-        """Record that the graph lacks these decisions, so that they are still found. None means all `but` some."""
+        """Record that the graph lacks some decisions, so that searches still find them and they are written again.
+
+        Without `ids`, that is all of the project's decisions except those in `but`. A `project` of None means all
+        projects.
+        """
         await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids, but=list(but))
 
     async def _index_next(self, project: str, connection: Connection) -> None:
@@ -95,7 +99,7 @@ class DecisionRows:
         return await self._read("decisions_of_source", source=stream)
 
     async def list_accepted(self, first_version: str | None) -> list[LinkedDecision]:
-        """List the standing versions of the plan that began in this room."""
+        """List the accepted versions of a plan that still hold. `first_version` is the ID of its first room."""
         return await self._read("standing_plan_versions", plan=first_version)
 
     async def count_standing(self) -> int:

@@ -141,7 +141,7 @@ class DocumentStore:
         return tuple(parse_row(AnsweredFile, row) for row in rows)
 
     async def report_cautions(self, file: FileKey, cautions: frozenset[Caution]) -> None:
-        """Add to the warning of a file."""
+        """Add cautions from the extraction to those that a file's warning shows its uploader."""
         if cautions:
             await self._update_file("file_cautions", file, cautions=list(cautions))
 
@@ -173,7 +173,10 @@ class DocumentStore:
         return await self._postgres.fetch_records(JournalledFile, "files_read")
 
     async def list_doubtful_files(self, person: str, uploads: int) -> list[FileRecord]:
-        """List the files that may have a question for a person, among this many of their latest uploads."""
+        """List the ingested files that a person may be asked about, among this many of their latest `uploads`.
+
+        These are the files in which it is unclear which author they are, and those linked to another version.
+        """
         return await self._postgres.fetch_records(FileRecord, "doubtful_files", person=person, uploads=uploads)
 
     async def mark_ingested(self, file: JournalledFile) -> bool:

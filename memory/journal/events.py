@@ -148,7 +148,7 @@ class PostgresJournal:
         transaction_id: str,
         after: AfterAppend | None = None,
     ) -> list[StoredEvent]:
-        """Read the events of some items and append their updates, with the stream locked in between.
+        """Read the events of some imported items, and append what `decide` makes of them, under the stream's lock.
 
         Args:
             stream: The stream's address.
@@ -257,7 +257,7 @@ class PostgresJournal:
         return await self.query_events("trail_of_entry", id=id)
 
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
-        """Search a project's notes, passages and messages."""
+        """Search a project's notes, passages and messages by keyword, and return the matches with their scores."""
         parameters = query._asdict() | {"ids": list(query.ids)}
         rows = await self._postgres.fetch_all("search_texts", **parameters)
         return [
@@ -270,7 +270,7 @@ class PostgresJournal:
         return await self.query_events("disclosures_of_sources", stream=stream, ids=list(ids))
 
     async def read_texts(self, stream: str, after: int, limit: int) -> list[StoredEvent]:
-        """Return the next `limit` texts after the version `after`, for entity extraction."""
+        """Return a stream's next `limit` events with text to search for named entities, after the version `after`."""
         return await self.query_events("texts_after", stream=stream, after=after, limit=limit)
 
     async def read_turns(
@@ -281,7 +281,7 @@ class PostgresJournal:
         return select(reversed(turns), MessageSent, MessageAnswered)
 
     async def get_last_turn(self, person: str, session_id: str, sender: str) -> tuple[int, datetime | None, bool]:
-        """Return what a new message follows.
+        """Return the state of a chat session that is needed to number and date a new message from `sender`.
 
         Returns:
             The session's last turn number, or 0; the time of the twin's last turn or upload that the message must come
@@ -295,7 +295,11 @@ class PostgresJournal:
     async def read_about[E: Explained | ChoiceMade](
         self, stream: str, kind: type[E], subject: str
     ) -> list[StoredEvent[E]]:
-        """Return the explanations for a room's ID, or the choices on a subject without its "#issue", oldest first."""
+        """Return a twin's explanations or its person's choices, as `kind` says, about one matter, oldest first.
+
+        For explanations, `subject` is a room's ID. For choices, it is what was decided, such as "room/ID", without any
+        "#issue".
+        """
         rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
         return select(map(parse_stored_event, rows), kind)
 
@@ -312,7 +316,10 @@ class PostgresJournal:
         return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
-        """Return the rows of `listed_rooms` for those of these rooms that exist, in order."""
+        """Return the stored heading, summary, closings and questions of each of these rooms that exists, in order.
+
+        The columns are those of the statement `listed_rooms`. A summary is None if it lacks the room's latest input.
+        """
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
     async def list_ballots_awaiting_import(self) -> list[StoredEvent[BallotCast]]:

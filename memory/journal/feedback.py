@@ -21,7 +21,10 @@ class FeedbackStore(PostgresStore):
         return list(parse_valid_events(rows))
 
     async def save_faithfulness(self, person: str, revision: int, report: str) -> None:
-        """Store the JSON that was measured from this revision of a person's feedback, unless that has changed."""
+        """Store a JSON report on how faithfully a twin represents its person.
+
+        It was measured from this `revision` of their feedback, and is dropped if the feedback has changed since.
+        """
         await self._postgres.execute("put_faithfulness", person=person, revision=revision, report=report)
 
     async def list_disclosures(self, person: str, limit: int, offset: int) -> list[StoredEvent[Disclosed]]:

@@ -34,7 +34,10 @@ class FileQueries:
         files: Collection[str] = (),
         keys: Collection[str] = (),
     ) -> list[StoredEvent]:
-        """Return what hides a sentence or bears on a new reading, with its corrections, oldest first.
+        """Return the earlier events against which newly extracted statements are checked, oldest first.
+
+        These are all events that hide a sentence, those that the arguments select, and their corrections and
+        retractions.
 
         Args:
             found: Earlier statements on their topics are included. A secret with an end can concern any topic.
@@ -58,7 +61,10 @@ class FileQueries:
         return sorted(found, key=lambda stored: stored.version)
 
     async def read_links(self, files: Collection[str]) -> list[StoredEvent]:
-        """Return the links of these files, those that the person has answered, and these files' edits of items."""
+        """Return the events that link these files to other versions, or record their edits of imported items.
+
+        All links about which the person has answered a question are included too.
+        """
         return await self._query("links_of_files", stream=self._stream, files=list(files))
 
     async def read_rulings(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
@@ -74,15 +80,22 @@ class FileQueries:
         return await self._query("events_of_items", stream=self._stream, items=list(items)) if items else []
 
     async def list_calendars(self) -> set[str]:
-        """Return the calendars that are current or have statements."""
+        """Return the hashes of the calendar files that are current, or from which statements were extracted."""
         return await self._find_files("current_calendars")
 
     async def find_notes(self, other_than: str, stem: str, samples: list[str]) -> set[str]:
-        """Return the latest notes with a file name, or else the one that has most of some sentences."""
+        """Return the hashes of the notes that may be earlier versions of the file `other_than`.
+
+        These are up to five whose file name has this `stem`, or else the one that contains most of the sentences in
+        `samples`.
+        """
         return await self._find_files("similar_notes", other_than=other_than, stem=stem, samples=samples)
 
     async def find_holders(self, items: Collection[str], limit: int | None = None) -> set[str]:
-        """Return the current files that have any of these turns or facts, or the `limit` that have the most."""
+        """Return the hashes of the current files that contain any of these imported items, given by ID.
+
+        With `limit`, return only that many: those that contain the most.
+        """
         return await self._find_files("files_with_items", items=list(items), limit=limit)
 
     async def _find_files(self, statement: str, **parameters: object) -> set[str]:

@@ -53,6 +53,7 @@ class PostgresLeases:
         unplaced = list(set(addresses) - places.keys())
 
         async def assign(connection: Connection) -> dict[str, str]:
+            """Assign hosts to the unplaced twins under the placement lock, and return the hosts by address."""
             await connection.execute(SQL["lock_placement"])
             values = {"addresses": unplaced, "hosts": hosts, "transaction_id": str(new_transaction())}
             cursor = await connection.execute(SQL["place_twins"], values)
@@ -63,7 +64,10 @@ class PostgresLeases:
         return [places.get(address, hosts[0]) for address in addresses]
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """Move the position from `before` to `after` by compare-and-swap. Repeating the call succeeds."""
+        """Move a lease's last processed stream version from `before` to `after`. Repeating the call succeeds.
+
+        Raises Fenced if the lease has a newer owner, or is at another version.
+        """
         changed = await self._postgres.fetch_batched("advance_lease", **dict(fence), before=before, after=after)
         self._require_current(len(changed), fence, f"or its position is not {before}")
 
@@ -116,7 +120,10 @@ class PostgresSnapshots(PostgresStore):
     """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
 
     async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
-        """Return the state of a stream such as "twin/ana" as JSON, and its events, or None if none has `schema`."""
+        """Return the snapshot of a stream such as "twin/ana": its state as JSON, and the events saved with it.
+
+        None if there is no snapshot in the format `schema`.
+        """
         for (state,) in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
             rows = await self._postgres.fetch_all("snapshot_events", address=address)
             return state, [parse_stored_event(row) for row in rows]

@@ -80,7 +80,11 @@ class MembershipStore(PostgresStore):
     async def select_managed(
         self, rooms: list[str], person: str | None, plans: Collection[str], predecessor: str | None
     ) -> list[str]:
-        """Return the room IDs that a caller manages. They inherit those of the caller hashed as `predecessor`."""
+        """Return the IDs of those rooms that a caller manages: as owner, as planner, or as the member who opened them.
+
+        `plans` lists the projects for which they are a planner. Rooms opened by the caller whose hash is `predecessor`
+        count as opened by them.
+        """
         roles = {"person": person, "plans": list(plans), "predecessor": predecessor}
         return [id for (id,) in await self._postgres.fetch_all("managed_rooms", ids=rooms, **roles)]
 

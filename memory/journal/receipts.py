@@ -54,6 +54,9 @@ class ReceiptStore(PostgresStore):
         return RoomTask(*row) if row else None
 
     async def list_tasks(self, projects: list[str], **filters: object) -> tuple[list[RoomTask], int]:
-        """Return a page of these projects' tasks, and their total. `filters` are for the statement `tasks`."""
+        """Return a page of these projects' rooms as A2A tasks, latest change of stage first, and their total.
+
+        `filters` are the parameters of the statement `tasks`: stages, conversation, earliest time and paging.
+        """
         page = [RoomTask(*row) for row in await self._postgres.fetch_all("tasks", projects=projects, **filters)]
         return page, await self._postgres.fetch_value("count_tasks", projects=projects, **filters)

@@ -55,7 +55,10 @@ async def schedule_reading(connection: Connection, person: str) -> None:
 
 
 async def add_texts(connection: Connection, person: str, sizes: Mapping[str, int], state: TextState) -> int:
-    """Add events, given with their characters by journal ID, and return how many were new to the queue."""
+    """Put texts into a person's queue in this state, and return how many were new to it.
+
+    `sizes` has the length of each in characters, by journal ID.
+    """
     values = {"person": person, "ids": [*sizes], "chars": [*sizes.values()], "state": state}
     return (await connection.execute(SQL["add_to_text_queue"], values)).rowcount if sizes else 0
 
@@ -67,7 +70,7 @@ async def mark_texts(connection: Connection, ids: Collection[str], state: TextSt
 
 
 async def move_texts(connection: Connection, person: str, old: TextState, state: TextState) -> None:
-    """Move all of a person's texts from the state `old` to `state`, and have those read that are due."""
+    """Move all of a person's texts from the state `old` to `state`. If any moved, queue the job that reads them."""
     moved = await connection.execute(SQL["move_queued_texts"], {"person": person, "old": old, "state": state})
     if moved.rowcount:
         await schedule_reading(connection, person)
@@ -98,7 +101,7 @@ class TextQueue:
         await self._postgres.run(lambda connection: mark_texts(connection, ids, state))
 
     async def move(self, old: TextState, state: TextState) -> None:
-        """Move all texts in the state `old` to `state`, and have those read that are due."""
+        """Move all texts in the state `old` to `state`. If any moved, queue the job that reads them."""
         await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state))
 
     async def list_messages(self) -> list[QueuedText]:
@@ -108,7 +111,10 @@ class TextQueue:
         )
 
     async def list_file_texts(self, chars: int, bulk_chars: int) -> list[QueuedText]:
-        """List the newest due texts of files: about `chars` characters, or up to `bulk_chars` of a bulk import."""
+        """List the next batch of imported texts to read, newest first, with second readings last.
+
+        A batch has about `chars` characters, or up to `bulk_chars` of a bulk import.
+        """
         rows = await self._postgres.fetch_all(
             "next_file_texts", person=self._person, chars=chars, bulk_chars=bulk_chars
         )
@@ -119,7 +125,7 @@ class TextQueue:
         return await self._postgres.fetch_one("has_waiting_text", person=self._person) is not None
 
     async def has_older(self, ids: Collection[str], before: datetime) -> bool:
-        """Return whether a text other than `ids` is due that was written `before` a time."""
+        """Return whether a text written `before` this time, other than `ids`, waits for a first or second reading."""
         row = await self._postgres.fetch_one("has_older_text", person=self._person, ids=[*ids], before=before)
         return row is not None
 
@@ -140,12 +146,15 @@ class TextQueue:
         connection: Connection,
         _: Sequence[StoredEvent],
     ) -> None:
-        """Mark a file's texts like `mark_texts`, in the transaction that journals their statements."""
+        """Give a file's texts a new `state`, or dequeue them for None, in the transaction that stores their entries.
+
+        The file then counts as ingested only once those entries are projected too.
+        """
         await mark_texts(connection, ids, state)
         await connection.execute(SQL["extend_file"], dict(file) | {"person": self._person})
 
     async def set_file_aside(self, text: QueuedText) -> None:
-        """Mark all due texts of this one's file, if it has one, as failed."""
+        """Mark as failed all texts that wait to be read from the same file as `text`. Do nothing for a message."""
         await self._postgres.execute("set_file_aside", person=self._person, sha256=text.sha256)
 
     async def report_delay(self, reason: str | None) -> None:
@@ -153,11 +162,14 @@ class TextQueue:
         await self._postgres.execute("report_llm_delay", person=self._person, reason=reason)
 
     async def select_unread(self, events: Sequence[StoredEvent]) -> set[str]:
-        """Return the IDs of those events that have not been read for privacy."""
+        """Return the IDs of the events that are unchecked for private words: waiting, failed or replaced texts."""
         return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[stored.id for stored in events])}
 
     async def share_later(self, file: FileKey, ids: Collection[str]) -> None:
-        """Have `requeue_files_to_share` import a file once more, if any of these texts waits."""
+        """Flag a file for `requeue_files_to_share` if any of the texts with these IDs still waits to be read.
+
+        Its project can get those texts only after they have been read.
+        """
         await self._postgres.execute("share_file_later", **dict(file), ids=[*ids])
 
     async def requeue_files_to_share(self) -> None:
@@ -170,6 +182,6 @@ class TextQueue:
         await self._postgres.run(work)
 
     async def measure(self, state: TextState) -> dict[str, TextAmount]:
-        """Measure the text in a state, by the SHA-256 of its file."""
+        """Count the characters of the queued texts in this state, by the SHA-256 of their file."""
         rows = await self._postgres.fetch_all("measure_text_queue", person=self._person, state=state)
         return {sha256: parse_row(TextAmount, row) for sha256, *row in rows}

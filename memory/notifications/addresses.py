@@ -54,7 +54,7 @@ class AddressStore(PostgresStore):
         await self._postgres.execute("mute_emails", person=person, muted=[*kinds])
 
     async def unsubscribe(self, token: str) -> bool:
-        """Mute every kind. Return whether the token is valid."""
+        """Mute all e-mail notifications for the person with this unsubscribe token. Return whether it is valid."""
         return await self._postgres.execute("unsubscribe", token=token, muted=[*NOTIFICATION_KINDS]) > 0
 
     async def record_result(self, person: str, error: str | None) -> None:

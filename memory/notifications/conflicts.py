@@ -15,7 +15,10 @@ class ConflictStore:
         self._mail_delay_s = mail_delay_s
 
     async def put(self, person: str, proposal: RoomQuestion, causes: Collection[str], *, is_read: bool = False) -> None:
-        """Notify a person, unless they have been told of all these causes. What `is_read` is not mailed."""
+        """Notify a person of a conflict in a room, unless they have been told of all these `causes`, which are hashes.
+
+        With `is_read`, the notification is stored as already read, and is not mailed.
+        """
         await self._postgres.execute(
             "put_conflict",
             person=person,

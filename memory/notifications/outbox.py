@@ -81,7 +81,7 @@ class NotificationOutbox:
         self._lease_s = lease_s
 
     async def claim_room(self) -> QueuedRoom | None:
-        """Claim the room that has been due longest, if any."""
+        """Claim the room that has waited longest for its notifications to be updated. None if no room is due."""
         return await self._postgres.fetch_record(QueuedRoom, "claim_notifying_room", lease_s=self._lease_s)
 
     async def settle_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
@@ -113,7 +113,7 @@ class NotificationOutbox:
         return await self._postgres.fetch_record(Notification, "claim_email", lease_s=self._lease_s)
 
     async def settle_email(self, notification: Notification, retry_in_s: float | None = None) -> None:
-        """End the delivery of a notification, or schedule its next attempt."""
+        """Take a notification off the e-mail queue or, with `retry_in_s`, schedule its next attempt."""
         await self._postgres.execute("settle_email", id=notification.id, again_s=retry_in_s)
 
     async def list_mailed_events(self, notification: Notification) -> dict[str, int | None]:
@@ -141,16 +141,22 @@ class NotificationOutbox:
         )
 
     async def claim_orphan(self) -> OrphanedEvent | None:
-        """Claim an event that its room can no longer update, if any is due, and count the attempt."""
+        """Claim a mailed calendar event whose room is gone or whose person has left, and count the attempt.
+
+        None if no such event is due to be cancelled.
+        """
         return await self._postgres.fetch_record(OrphanedEvent, "claim_orphaned_event", lease_s=self._lease_s)
 
     async def settle_orphan(self, event: OrphanedEvent, retry_in_s: float | None = None) -> None:
-        """Forget the event, or schedule the next attempt to cancel it."""
+        """Delete the record of a mailed calendar event or, with `retry_in_s`, schedule another attempt to cancel it."""
         statement = "drop_orphaned_event" if retry_in_s is None else "postpone_orphaned_event"
         await self._postgres.execute(statement, **event.model_dump(exclude={"cancellation"}), again_s=retry_in_s)
 
     async def claim_former_address(self) -> FormerAddress | None:
-        """Claim an address that is due to be told, if any. Each attempt has a longer lease."""
+        """Claim an e-mail address that has yet to be told of its removal from an account. None if none is due.
+
+        Each attempt has a longer lease.
+        """
         return await self._postgres.fetch_record(FormerAddress, "claim_former_address", lease_s=self._lease_s)
 
     async def settle_former_address(self, former: FormerAddress) -> None:

@@ -80,6 +80,8 @@ class Mem0Cloud:
     async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
         """Return the most similar memories, best first.
 
+        Expired memories are left out, and so are earlier questions unless `questions` is true.
+
         Expiry follows our clock, not the platform's. If it or `questions` removes results, a larger search follows.
         """
         if not query.strip() or limit < 1:
@@ -185,7 +187,7 @@ def _translate_error(error: Exception) -> RetrievalError:
 
 
 def _build_entry(person: str, memory: NewMemory) -> Row:
-    """Build the arguments of `add`.
+    """Build the text and metadata with which Mem0 Cloud's `add` stores a memory.
 
     The platform embeds what it stores, so it gets the text to embed, and `span` locates the memory's text in it. Our
     metadata is one JSON string, which preserves its types.

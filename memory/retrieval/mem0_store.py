@@ -56,10 +56,12 @@ def _build_embedder_config() -> dict[str, Any]:
     class ParleyEmbeddings(Embeddings):
         @override
         def embed_query(self, text: str) -> list[float]:
+            """Return the text's precomputed vector from `_VECTORS`."""
             return PgVector(_VECTORS.get()[text])
 
         @override
         def embed_documents(self, texts: list[str]) -> list[list[float]]:
+            """Return the texts' precomputed vectors from `_VECTORS`."""
             return [self.embed_query(text) for text in texts]
 
     return {"provider": "langchain", "config": {"model": ParleyEmbeddings()}}
@@ -128,6 +130,7 @@ class Mem0Store:
         vectors = dict(zip(texts, await self._embedder.embed(texts), strict=True))
 
         def add(client: Any) -> None:
+            """Add each memory to Mem0 verbatim, with its precomputed vector, skipping duplicates."""
             _VECTORS.set(vectors)
             for memory, text in zip(memories, texts, strict=True):
                 metadata = build_metadata(memory)
@@ -155,6 +158,7 @@ class Mem0Store:
         now = self._clock.now().timestamp()  # Mem0's own expiry would use the system clock
 
         def search(filters: _Row, client: Any) -> list[_Row]:
+            """Return Mem0's best rows for the query under these filters, with the details of their scores."""
             _VECTORS.set({query: vector})
             response = client.search(
                 query, top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True
@@ -205,7 +209,10 @@ class Mem0Store:
         return len(removed)
 
     async def _list_candidate_rows(self, person: str, journal_ids: set[str]) -> list[_Row]:
-        """List at least the rows that hold a memory of these events."""
+        """List a person's rows in Mem0 that hold a memory of these events, alone or packed with other messages.
+
+        If `NO_EVENT` is among the IDs, list all of their rows.
+        """
         if NO_EVENT in journal_ids:  # Mem0 has no filter for a missing key
             return await self._list_rows(user_id=person)
         rows = await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)})
@@ -233,7 +240,7 @@ class Mem0Store:
         return response["results"]
 
     async def _look_up_rows(self, query: LiteralString, *parameters: object) -> list[_Row]:
-        """Get from Mem0 the rows whose IDs one of the collection's indexes gives, in that order."""
+        """Run an SQL query that selects row IDs, and return those rows from Mem0 in that order."""
         ids = await self._run_in_thread(partial(self._collection.fetch_ids, query, parameters))
         rows = await self._run(lambda client: [client.get(id) for id in ids])
         return [row for row in rows if row is not None]  # It may have been deleted meanwhile.
@@ -288,7 +295,10 @@ async def _run_blocking[T](operation: Callable[[], T]) -> T:
 
 
 def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemory], list[NewMemory]]:
-    """Return the memories that get a row each, and the windows that hold messages in bulk."""
+    """Split memories into those that get a row each, and windows: runs of chat messages that share a row.
+
+    Imported messages are packed into windows only if there are at least `MIN_BULK_MESSAGES`.
+    """
     if sum(map(windows.is_message, memories)) < windows.MIN_BULK_MESSAGES:
         return list(memories), []
 

@@ -172,7 +172,10 @@ class Namespace:
             yield from sorted(rest, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)
 
     def _walk_file(self, hit: Memory, step: int, weight: int) -> Iterator[tuple[int, str]]:
-        """Yield the weighted distance and ID of each passage after a hit, or with a `step` of -1, before it."""
+        """Yield the weighted distance and ID of each passage after a hit, or with a `step` of -1, before it.
+
+        The distance is the gap between their offsets in the file, times `weight`.
+        """
         places = self._files[hit.metadata["sha256"]]
         at = hit.metadata["start"]
         index = bisect_left(places, (at, "")) + min(step, 0)
@@ -210,7 +213,9 @@ class Namespace:
         return list(islice(filter(find_session, matches), _MAX_CANDIDATES))
 
     def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
-        """Rank the admitted candidates by cosine, coverage of the question's words, and named entities.
+        """Rank the allowed, unexpired memories that the vector search (`nearest`), keywords or entities find.
+
+        The score adds the cosine, the coverage of the question's words, and a bonus for named entities.
 
         Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code.
         """
@@ -229,7 +234,11 @@ class Namespace:
         return sorted(scored, key=lambda memory: (-memory.score, memory.id))
 
     def _rank_messages(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
-        """Rank the messages of the best sessions. A speaker's name says who wrote the answer, not what is in it."""
+        """Rank the imported chat messages of the days and threads that best match the question, best first.
+
+        Each is scored with its neighbours, its date and its writer. A speaker's name in the question says who wrote the
+        answer, not what is in it.
+        """
         speakers = find_names(search.text, self._speakers)
         words = strip_names(search.text, [*search.names, *speakers])
 
@@ -259,7 +268,10 @@ class Namespace:
         return [self.known[id] for id in sorted(scores, key=lambda id: (-scores[id], id))]
 
     def _select_sessions(self, search: MemoryQuery, hits: Mapping[str, float], dated: set[Session]) -> list[Session]:
-        """Return the sessions with the best hits, preferring those of the time that was asked about."""
+        """Return up to `_MAX_SESSIONS` days of chat threads, ranked by the score of their best allowed message.
+
+        `hits` has the scores by memory ID. The sessions in `dated`, from the time that was asked about, get a bonus.
+        """
         best = dict.fromkeys(dated, 0.0)
         for id, score in hits.items():
             memory = self.known.get(id)

@@ -127,7 +127,11 @@ def _is_lower_case(text: str) -> bool:
 
 @lru_cache(maxsize=1024)
 def _compile_names(names: tuple[str, ...], lower: bool) -> re.Pattern[str] | None:
-    """Compile a pattern for the names. Case matters unless `lower`, because Will and May are words too."""
+    """Compile a pattern for the names and their parts, with any possessive ending. None if there are none.
+
+    Case matters, because Will and May are words too. With `lower`, it matches the lower-case forms that are not stop
+    words.
+    """
     variants = {part for name in names for part in _list_variants(name) if part}
     if lower:
         variants = {part.lower() for part in variants} - SEARCH_STOP_WORDS

@@ -118,7 +118,7 @@ class VectorCollection:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
 
     def fetch_ids(self, query: LiteralString, parameters: Sequence[object]) -> list[str]:
-        """Return the result of one of this module's queries. Raises like `run`."""
+        """Run a query that selects row IDs, such as `NEWEST_IDS`, and return them. Raises like `run`."""
 
         def fetch(pool: ConnectionPool) -> list[str]:
             with pool.connection() as connection:

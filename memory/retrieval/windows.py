@@ -61,6 +61,7 @@ def sort_messages(messages: Iterable[Memory]) -> list[Memory]:
     """Sort messages by time to the second, then by position in their file."""
 
     def position(message: Memory) -> tuple[str, int, str]:
+        """Return a message's sort key: its time to the second, its offset in its file, and its ID."""
         return message.metadata["created_at"][:19], message.metadata.get("start", 0), message.id
 
     return sorted(messages, key=position)
@@ -104,7 +105,10 @@ def score_in_context(
 
 
 def measure_coverage(terms: Sequence[tuple[float, Mapping[str, int]]], ids: Sequence[str]) -> float:
-    """Return the share, from 0 to 1, of the terms of `KeywordIndex.weigh_terms` that these texts have between them."""
+    """Return the share, from 0 to 1, of a query's words that occur in any of the texts with these IDs.
+
+    `terms` comes from `KeywordIndex.weigh_terms`, so rare words count more.
+    """
     return sum(share for share, counts in terms if not counts.keys().isdisjoint(ids))
 
 
@@ -122,7 +126,7 @@ def make_window_key(thread: object, at: datetime) -> str:
 
 
 def pack_messages(messages: Iterable[Memory]) -> list[NewMemory]:
-    """Group messages into windows.
+    """Pack runs of consecutive messages from one thread and week into windows, each stored as one memory.
 
     Messages with different audiences never share a vector, which would let a guest probe for hidden words.
     """
@@ -135,7 +139,7 @@ def pack_messages(messages: Iterable[Memory]) -> list[NewMemory]:
 
 
 def _split_by_size(messages: Sequence[Memory]) -> Iterator[tuple[list[Memory], list[str]]]:
-    """Yield runs of messages, each with its distinct content words."""
+    """Yield consecutive runs of messages that fit into a window, each with its distinct content words."""
     run: list[Memory] = []
     words: dict[str, None] = {}
     for message in messages:
@@ -206,7 +210,10 @@ def unpack_rows(rows: Iterable[Memory]) -> list[Memory]:
 
 
 def unpack_hits(rows: Iterable[Memory], limit: int) -> list[Memory]:
-    """Unpack search results, best first. Windows are skipped once they have given twice `limit` messages."""
+    """Replace the windows among ranked search results with their messages, keeping the order, without duplicates.
+
+    Further windows are skipped once they have given twice `limit` messages.
+    """
     found: dict[str, Memory] = {}
     remaining = 2 * limit
     for row in rows:
@@ -220,4 +227,5 @@ def unpack_hits(rows: Iterable[Memory], limit: int) -> list[Memory]:
 
 
 def _is_window(row: Memory) -> bool:
+    """Return whether a row packs several chat messages."""
     return row.metadata.get("domain") == _WINDOW_DOMAIN

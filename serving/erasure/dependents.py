@@ -26,7 +26,10 @@ ERASED_ANSWER = "(This answer was based on something that was erased.)"
 
 
 def blank_answer(event: MessageAnswered) -> MessageAnswered:
-    """Remove all that an answer says and cites. Without its event, the message would be answered again."""
+    """Return a chat answer's event with a notice of erasure in place of all that it says and cites.
+
+    Without its event, the message would be answered again.
+    """
     return event.replace(answer=Answer(text=ERASED_ANSWER, kind=event.answer.kind, cost=event.answer.cost))
 
 

@@ -155,7 +155,10 @@ class Eraser:
         ]
 
     async def _finish(self) -> dict[str, ServerError]:
-        """Apply each pending erasure, then compact the stores once. Return failures by receipt ID."""
+        """Carry each pending erasure into Mem0, the graph and the files, then compact the stores if that is due.
+
+        Return the errors of those that failed, by receipt ID.
+        """
         failures: dict[str, ServerError] = {}
         for number, receipt, pending in await self._list_pending():
             if pending.graph_reset is not None:
@@ -172,7 +175,10 @@ class Eraser:
         return failures
 
     async def _compact(self, receipts: dict[int, ErasureReceipt]) -> None:
-        """Purge deleted bytes. A graph that can only be emptied waits for the daily reset, which all erasures share."""
+        """Purge deleted bytes from the files of Postgres and the graph, and update these receipts, given by row number.
+
+        A graph that can only be emptied waits for the daily reset, which all erasures share.
+        """
         settings = self.adapters.settings
         remains = await compact(await resolve_conninfo(settings))
         if settings.erasure.empty_graph is None and not await self.graph.compact():
@@ -197,7 +203,10 @@ class Eraser:
         await self._save_progress(number, receipt, pending)
 
     async def _advance_graph_reset(self) -> None:
-        """Continue the rebuild of an emptied graph, or else empty it if that is due."""
+        """Continue the rebuild of an emptied graph, or else empty it if that is due.
+
+        The erasures that waited for this are finished once it is rebuilt, or if emptying is no longer configured.
+        """
         command = self.adapters.settings.erasure.empty_graph
         now = self.adapters.clock.now()
         erasures = await self._list_pending()

@@ -113,7 +113,9 @@ async def _list_wrong_events(
 
 
 async def _restore_replaced(rewrite: JournalRewrite, person: str, erased: Collection[str]) -> None:
-    """Have the projections write again what a person's events with these IDs retract. Call it before blanking them.
+    """Mark for projection again the events that were retracted by those about to be `erased`, given by ID.
+
+    It also erases the links to their files. Call it before blanking them.
 
     If a message was edited once more, the later edit takes over the retraction instead.
     """
@@ -333,7 +335,10 @@ class JournalErasure:
         await rewrite.reingest_files(person, [file for file in incomplete if await self._originals.has(file)])
 
     async def _drop_files(self, uploads: list[str]) -> list[str]:
-        """Delete the uploads' files. Return their transaction IDs, which are blocked from further writes."""
+        """Delete the uploads' rows, and note their stored files for later deletion.
+
+        Return the uploads' transaction IDs, which are blocked from further writes.
+        """
         rewrite = self._rewrite
         self._pending.files = await rewrite.fetch_ids("files_of", uploads=uploads)
         for stream, id in await rewrite.fetch_all("sharings_of_files", files=self._pending.files):
@@ -448,7 +453,10 @@ class JournalErasure:
             await rewrite.replace(stored, stored.event.replace(mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
-        """Make a "forget" request permanent. Events from files and posts are kept, but stay hidden."""
+        """Make the "forget" request with this event ID permanent, except for what the person has undone.
+
+        What it covers from chats is erased. Events from files and posts are kept, but stay hidden.
+        """
         rewrite = self._rewrite
         for request in select(await self._load_own_events([id]), Forgotten):
             final = request.event.replace(awaits_erasure=False)
@@ -479,7 +487,7 @@ def _get_title(event: Event) -> str:
 
 
 def _find_post(stored: StoredEvent) -> str | None:
-    """Return the ID of the twin's copy of the posted words that an event holds or quotes."""
+    """Return the ID of the twin's copy of the posted message that an event holds or quotes, or None if it has none."""
     match stored.event:
         case WordsPosted():
             return str(stored.id)

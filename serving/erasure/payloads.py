@@ -88,6 +88,7 @@ def collect_strings(value: object) -> list[str]:
     found: list[str] = []
 
     def collect(_: str, text: str) -> str:
+        """Add a string to `found`, and return it unchanged."""
         found.append(text)
         return text
 

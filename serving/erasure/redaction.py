@@ -69,16 +69,19 @@ class HiddenWords:
         self._relabel = _build_replacer(labels | dict.fromkeys(self._wordings, ERASED) | spared)
 
     def redact(self, stored: StoredEvent) -> JournalEvent:
-        """Return one of the room's events without the hidden words."""
+        """Return one of the room's events without withdrawn words, or the options that only those words proposed."""
         return self.remove_options(self._remove_words(stored.event, stored.version))
 
     def remove_options(self, event: JournalEvent) -> JournalEvent:
-        """Return an event of the room, or a twin's event about it, with placeholders for the options that are lost."""
+        """Return an event with placeholders for the options that only withdrawn words or an erased person proposed.
+
+        The event is the room's own, or a twin's event about the room.
+        """
         if not (self._placeholders or self._wordings):
             return event
 
         def replace(field: str, text: str) -> str:
-            """Replace a lost option's ID, wording or label in the text of one field."""
+            """Replace a withdrawn option's ID, wording or label in the text of one field."""
             if field in _ID_FIELDS:
                 return self._placeholders[text].id if text in self._placeholders else text
             if field == "wording":
@@ -168,7 +171,11 @@ class Pseudonym:
 
 
 def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
-    """Return the records whose options stay, and those whose options go unless they are among the former."""
+    """Split everything that proposes options in a room into what stays and what goes, both as JSON.
+
+    Hidden contributions go, and so do the ideas of the `erased` person that are not part of the current winner. An
+    option that is in both lists stays.
+    """
     results = [closing.result for closing in history.closings if closing.result]
     kept: list[Value] = [result.winner for result in results if result.winner]
     for record in history.rounds:
@@ -220,7 +227,7 @@ def _list_proposed(content: object) -> list[Value]:
 
 
 def _build_placeholder(lost: Candidate, number: int) -> Candidate:
-    """Build the numbered "Withdrawn option" that takes a lost candidate's place.
+    """Build the numbered "Withdrawn option" that takes the place of an erased candidate.
 
     It gets a new ID if the old one may spell out its label. The time stays, and with it people's vetoes of that time.
     """

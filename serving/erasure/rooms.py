@@ -76,7 +76,10 @@ async def _erase_prose(rewrite: JournalRewrite, opening: StoredEvent[RoomOpened]
 
 
 async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal, erased: str | None = None) -> None:
-    """Append a withdrawal, and delete all hidden words from the room and from twins' events about it."""
+    """Append a withdrawal, and delete all hidden words from the room and from twins' events about it.
+
+    `erased` is the UID of a person whose own ideas for options go too, unless they are winning.
+    """
     room = await _load_room(rewrite, stream)
     key = f"submission:erasure:{room[-1].version}"
     event = Submitted(submission=withdrawal)

@@ -61,7 +61,10 @@ class RoomCalendar:
         return self._replay(person, is_mailed=False)
 
     def list_invitations(self, person: str) -> list[FeedEvent]:
-        """Return the events to mail. A tentative one is left out, and cancels an invitation only for another time."""
+        """Return the calendar events to mail to a person, including cancellations.
+
+        A tentative event is left out. It cancels the earlier invitation only if its time differs.
+        """
         return self._replay(person, is_mailed=True)
 
     def _replay(self, person: str | None, *, is_mailed: bool) -> list[FeedEvent]:
@@ -89,7 +92,10 @@ class RoomCalendar:
 
 
 def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
-    """Yield a result's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
+    """Yield a calendar event for each winning candidate that has a time, with the people who attend it.
+
+    UIDs depend on the room and issue, so a new date moves an event.
+    """
     proposal = closing.proposal
     winner = closing.winner
     if winner is None:
@@ -122,7 +128,7 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
 
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
-    """Return the candidates of a choice that people would attend.
+    """Return the candidates to put in a calendar: the chosen ones or, for a "yes", what was asked about.
 
     The "yes" to "Shall we meet every Monday?" stands for that meeting.
     """

@@ -60,7 +60,10 @@ class NotificationContent(Value):
 async def describe_notification(
     notification: Notification, room: ListedRoom | None, registry: Registry, timezone: str
 ) -> NotificationContent | None:
-    """Return the content with times in the given IANA zone, or None if its `room` has just been deleted."""
+    """Return a notification's heading, title, text and link, or None if its `room` has just been deleted.
+
+    Times are given in the IANA zone `timezone`.
+    """
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]

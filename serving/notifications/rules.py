@@ -185,7 +185,10 @@ def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[N
 
 
 def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
-    """Yield a stream version, a person, and what holds for them from then on. None: there is nothing to tell."""
+    """Yield a stream version, a person and their result at each announced closing, joining, removal or leaving.
+
+    The result is only for comparing with their previous one. None means that there is nothing to tell them.
+    """
     is_closed = False
     is_announced = False
 
@@ -209,7 +212,7 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
 
 
 def _is_announced(closing: CountState) -> bool:
-    """Return whether people are notified of a closing.
+    """Return whether people are notified of a closing: always, unless twins closed it with too little input.
 
     If twins alone know too little, their questions are all there is to say.
     """
@@ -223,7 +226,7 @@ def _list_readers(history: RoomHistory, record: CountState | None = None) -> set
 
 
 def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tuple[str, object]]:
-    """Yield each reader of a closing, with a value that differs only if the result differs for them.
+    """Yield each participant and the opener at a closing, with a value that changes only if their result does.
 
     It stands for what happens, how firmly, and what they attend.
     """

@@ -95,7 +95,10 @@ class WebhookSender:
             del self.sending[delivery.webhook]
 
     async def _deliver(self, delivery: WebhookDelivery) -> None:
-        """Send one delivery. The body is rebuilt for each attempt, so that erased data is never sent."""
+        """Post a signed result to its webhook, and record the outcome. An answer of 410 deletes the webhook.
+
+        The body is rebuilt for each attempt, so that erased data is never sent.
+        """
         result = await self._journal.find_by_id(delivery.event)
         address = WebAddress.parse(delivery.url)
         opening = await find_opening(self._journal, result.stream) if result else None

@@ -92,7 +92,11 @@ class NotificationWorker:
         await self._outbox.settle_former_address(former)
 
     async def _attempt(self, notification: Notification) -> float | None:
-        """Send a notification if its person wants it. Return the seconds until a retry, if one is needed."""
+        """Mail a notification. Return the seconds until a retry, or None if none is needed.
+
+        It is skipped without an address, if it is muted or out of attempts, or if it was read and cannot affect a
+        calendar. An invitation is also skipped if its room mails the person a question.
+        """
         recipient = await self._addresses.load(notification.person)
         if recipient.address is None or notification.kind in recipient.muted or notification.attempts > MAX_ATTEMPTS:
             return None
@@ -147,7 +151,10 @@ class NotificationWorker:
         return None
 
     async def _send(self, notification: Notification, recipient: EmailSettings) -> None:
-        """Send one message, or one per calendar event, because an iTIP message has a single UID."""
+        """Mail a notification, with the calendar invitations that the person lacks, and record those as sent.
+
+        Each calendar event gets its own e-mail, because an iTIP message has a single UID.
+        """
         person = await self._registry.get_person(notification.person)
         base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []

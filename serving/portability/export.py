@@ -170,7 +170,10 @@ class _Withdrawn:
         return found
 
     def remove_from(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
-        """Return the person's events without those words. What they have withdrawn themselves stays."""
+        """Return the person's events without the words that others have withdrawn. Their own withdrawn words stay.
+
+        Explanations are left out altogether, and so is advice for a project with such words.
+        """
         return [stored.with_event(event) for stored in events if (event := self._redact(stored))]
 
     def _redact(self, stored: StoredEvent) -> JournalEvent | None:
@@ -210,7 +213,10 @@ async def _add_uploads(archive: ZipFile, tables: RowsByTable, originals: Origina
 async def _add_file(
     archive: ZipFile, number: int, row: dict[str, Any], originals: OriginalStore
 ) -> ExportedFile | None:
-    """Add a file under a name that is safe to unpack. Return None if it is not stored."""
+    """Add an uploaded file and any extracted text to the archive, under a numbered name that is safe to unpack.
+
+    Return its manifest entry, or None if it is not stored.
+    """
     name = f"{number:04}-" + re.sub(r"[^\w. -]+", "_", row["name"])[-60:]
     forms = await originals.read_variants(row["sha256"])
     members = [f"{folder}/{name}{suffix}" for folder, suffix in zip(("files", "texts"), forms, strict=False)]

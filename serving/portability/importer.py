@@ -235,7 +235,10 @@ class ExportImporter:
             yield stored.replace(stream=twin_address(self._uid), event=self._detach(stored))
 
     def _detach(self, stored: StoredEvent) -> Event:
-        """Remove the other server's projects and people. Only what was still waiting there is extracted."""
+        """Return an exported event without its references to the other server's projects and people.
+
+        Entries are extracted from its text only if it was still waiting for that there.
+        """
         is_waiting = self.manifest.text_queue.get(stored.version) == "waiting"
         match event := stored.event:
             case MessageSent():
@@ -266,7 +269,10 @@ def _parse_manifest(data: bytes) -> Manifest:
 
 
 def _validate_events(person: str, events: Sequence[StoredEvent]) -> None:
-    """Process the events as a twin would, so that a malformed one cannot break it permanently."""
+    """Build a profile, memories and facts from the events as a trial, which raises if one is malformed.
+
+    Once stored, such an event would break the twin permanently.
+    """
     for stored in events:
         if isinstance(stored.event, Recommended) and stored.key != stored.event.recommendation.subject:
             raise ValueError("a recommendation has the key of another")

@@ -56,7 +56,11 @@ def convert_stored_event(stored: Payload) -> StoredEvent | None:
 
 
 def find_text_state(text: TextImported, reader: str | None) -> TextState | None:
-    """Return a text's state in the queue, if it belongs there. `reader` is its value in the manifest's `backlog`."""
+    """Return the queue state for a text of a 0.2.0 export: "waiting" if nothing has read it, or else "offline".
+
+    None if an LLM has read it, or if it is a calendar's or not the person's own writing. `reader` is who read it,
+    according to the manifest's `backlog`.
+    """
     if isinstance(text, ChunkImported):
         return "offline" if not text.is_calendar and any(passage.own for passage in text.passages) else None
     if not text.is_own_writing or reader == "llm":

@@ -235,7 +235,10 @@ class Projector:
         return len(batch.ids)
 
     async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
-        """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
+        """Write to the graph what a room's `new` events change: its question, its counted ballots and its decisions.
+
+        Nothing else of a count reaches the graph. Raises SyncError if the room's opening is missing.
+        """
         ballots = select(new, BallotCounted)
         is_new = bool(select(new, RoomOpened))
         closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]

@@ -100,7 +100,10 @@ class ConflictNotifier:
                 await self.check([room.stream], people)
 
     async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
-        """Check the rooms in which these new events of a twin can start or end a conflict.
+        """Update a person's notifications of conflicts after new limits, answers or calendar changes in their twin.
+
+        It checks their open rooms and the decisions that may be affected. Rooms beyond `_ROOMS_AT_ONCE` are left to a
+        job.
 
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
@@ -167,7 +170,7 @@ class ConflictNotifier:
 
 
 def _list_times(event: Event) -> list[Span]:
-    """Return when an event may make its person less free."""
+    """Return the periods, with a margin, in which an event may make its person busy. `ANY_TIME` if it may be any."""
     match event:
         case AppointmentImported(busy=busy):
             return [add_margin(busy.start, busy.end)]
@@ -204,7 +207,10 @@ class RecountScheduler:
         return share_calls(load)
 
     async def handle_events(self, learned: Sequence[StoredEvent]) -> None:
-        """Review the rooms that these new events of one twin or room may affect."""
+        """Check rooms for conflicts after new events of one twin or room.
+
+        A twin's events also cause a recount of its person's open rooms in which it would now answer differently.
+        """
         relevant = [stored.event for stored in learned if may_affect_rooms(stored.event)]
         if not relevant:
             return
@@ -224,7 +230,10 @@ class RecountScheduler:
             await self.conflicts.follow_twin(person, relevant, informed)
 
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
-        """Request a recount of an open room if this change to a person's profile affects it."""
+        """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
+
+        `room` is its address, and `change` the event that changed the profile.
+        """
         history = await self._load_room(room)
         try:
             with limit_llm_time(_CHECK_S):
@@ -253,7 +262,10 @@ class RecountScheduler:
             await self.journal.append(events, new_transaction())
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
-        """Whether the twin missed the last count, or would now tell the room something else than it last did."""
+        """Return whether a twin missed the last count, or would now cast another ballot or offer other days.
+
+        `at` is when their profile changed.
+        """
         record = history.current
         twin = self.twin(person)
         if person not in record.ballots:
@@ -274,7 +286,11 @@ class RecountScheduler:
 
 
 def has_changed(before: Ballot, now: Ballot) -> bool:
-    """Return whether the ballot that a twin would cast `now` differs enough from the one that a room has."""
+    """Return whether the ballot that a twin would cast `now` calls for a recount of a room that has `before`.
+
+    It does if the limits differ, or if a rating has other obstacles, another basis or a score that moved by
+    `_MIN_SCORE_CHANGE`.
+    """
     if _list_limits(before) != _list_limits(now):
         return True
     if before.mediated and now.mediated and _has_moved(before.mediated, now.mediated):
@@ -310,7 +326,11 @@ def _has_moved(old: Rating, new: Rating) -> bool:
 
 
 def may_affect_rooms(event: Event) -> bool:
-    """Return whether an event calls for a check of rooms. A vote in one room does not cause a recount in others."""
+    """Return whether an event calls for checking rooms for recounts and conflicts.
+
+    Changes to a profile, calendar or consent do, as do a room's results and changes of participants. A vote in one room
+    does not cause a recount in others.
+    """
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
@@ -323,7 +343,10 @@ def may_affect_rooms(event: Event) -> bool:
 
 
 def _find_origin(event: Event) -> str | None:
-    """Return the address of the room that made a booking, or that asked the question which an event answers."""
+    """Return the address of the room that made a booking, or that asked the question which an event answers.
+
+    None for any other event.
+    """
     if isinstance(event, TimeBooked):
         return room_address(event.booking.room)
     if isinstance(event, ChoiceMade) and event.decision.answer:

@@ -104,7 +104,10 @@ def _wait_until_up(settings: Settings, process: ProcessId) -> ServerInfo:
 
 
 def _wait_for_stores(server: ServerInfo) -> None:
-    """Give the store clients time to load, so that the first answers are complete. A store may also be down."""
+    """Wait until the health check reports every store as up, so that the first answers are complete.
+
+    It gives up silently after `_STORES_TIMEOUT_S`, since a store may be down.
+    """
     deadline = time.monotonic() + _STORES_TIMEOUT_S
     while time.monotonic() < deadline:
         health = _get_health(server)

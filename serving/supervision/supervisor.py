@@ -90,7 +90,7 @@ class ApiBackend(Protocol):
 
 
 def _create_backend(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
-    """Return the backend that `settings.ray.address` selects."""
+    """Create what runs the API, by `settings.ray.address`: this process, a local Ray or an existing cluster."""
     if not settings.on_ray:
         return _SingleProcess(settings, reservation.socket)
     configure_ray(settings)
@@ -114,6 +114,7 @@ class _SingleProcess(ApiBackend):
 
     @override
     def start(self) -> None:
+        """Start Uvicorn's thread, and wait until it accepts requests. Raises ServerFailed if it exits."""
         self._thread.start()
         while not self._server.started:
             self._thread.join(0.02)
@@ -121,11 +122,13 @@ class _SingleProcess(ApiBackend):
 
     @override
     def supervise(self) -> None:
+        """Raise ServerFailed if Uvicorn's thread has ended. It is not restarted."""
         if not self._thread.is_alive():
             raise ServerFailed("The API server is not running.")
 
     @override
     def stop(self) -> None:
+        """Ask Uvicorn to exit, and wait up to five seconds for it."""
         self._server.should_exit = True
         self._thread.join(5)
 
@@ -154,13 +157,17 @@ class _LocalRay(ApiBackend):
 
     @override
     def start(self) -> None:
+        """Wait until the driver reports that the API is up, replacing it if it dies. Raises like `supervise`."""
         while self._pending_starts:
             time.sleep(0.05)
             self.supervise()
 
     @override
     def supervise(self) -> None:
-        """Note that the driver has reported success, or replace it if it has failed or died."""
+        """Note that the driver has reported success, or replace it if it has failed or died.
+
+        Raises ServerFailed if the first deployment reports an error, or after `_MAX_RAY_STARTS` failed starts in a row.
+        """
         error: str | None = ""  # None: the API is up. Empty: the driver died without a reason.
         if self._pipe.poll():
             with suppress(EOFError):
@@ -181,6 +188,7 @@ class _LocalRay(ApiBackend):
 
     @override
     def stop(self) -> None:
+        """Kill the driver and its Ray node, and delete the node's sockets and logs."""
         self._kill_driver()
         remove_local_ray(self._settings)
 
@@ -203,6 +211,7 @@ class _RayCluster(ApiBackend):
 
     @override
     def start(self) -> None:
+        """Connect to the cluster, check that a worker imports Parley's own packages, and deploy the API."""
         import ray
 
         connect(self._settings.ray.address)
@@ -215,6 +224,7 @@ class _RayCluster(ApiBackend):
 
     @override
     def stop(self) -> None:
+        """Shut down Ray Serve, kill Parley's named actors, and disconnect. The cluster keeps running."""
         import ray
         from ray import serve
         from ray.util import list_named_actors

@@ -63,7 +63,10 @@ class ProjectorHost(RoomHost):
         self._eraser = AsyncLazy(self._build_eraser)
 
     async def run(self) -> None:
-        """Run forever. Concurrent calls share one loop, and Ray repeats the call after a restart."""
+        """Run the projector, the scheduler and the eraser forever.
+
+        Concurrent calls share one loop, and Ray repeats the call after a restart.
+        """
         if self._running is None or self._running.done():
             self._running = asyncio.create_task(self._run())
         await asyncio.shield(self._running)

@@ -147,7 +147,9 @@ async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float
 
 
 async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
-    """Check everybody's projections, loading only the twins that need a repair.
+    """Compare everybody's memories and graph with the journal, repair any difference, and store the reports.
+
+    Only the twins that need a repair are loaded. Decisions that the graph lacks are marked to be written again.
 
     One person's failure does not block the others. If any difference remains, the outcome requests a retry.
     """
@@ -190,6 +192,8 @@ async def _reconcile_person(
 
 async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
     """Have a person's twin repair its projections, and return whether they now match the journal.
+
+    Return False without a repair if another process holds the repair's lock.
 
     The twin's lease fences the writes, so the repair goes ahead without its lock if Redis is down.
     """

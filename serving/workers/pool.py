@@ -35,7 +35,7 @@ class WorkerPool:
         self._slow_line = asyncio.Lock()
 
     async def run[T](self, step: WorkerStep[T], *args: object, cpus: int = 1, can_wait: bool = False) -> T:
-        """Wait in line for a free slot, then call `run_in_worker`.
+        """Wait in line for a free slot, then run a step in a worker that reserves `cpus`, and return its result.
 
         Args:
             can_wait: Only one such step stands in line at a time, so that many of them do not delay the others.
@@ -71,7 +71,10 @@ class WorkerPool:
 
 
 async def run_in_worker[T](settings: Settings, step: WorkerStep[T], *args: object, cpus: int) -> T:
-    """Run a step that reserves `cpus` of Ray's CPUs. A lost worker raises `ActorUnavailable`."""
+    """Run a step as a Ray task that reserves `cpus`, or in a thread without Ray, and return its result.
+
+    A lost worker raises `ActorUnavailable`.
+    """
     call = (settings, current_cause(), step, args)
     if not settings.on_ray:
         return await asyncio.get_running_loop().run_in_executor(_THREADS, run_task, *call)
@@ -95,7 +98,10 @@ def _make_remote(cpus: int) -> Any:
 
 
 def run_task[T](settings: Settings, cause: Cause, step: WorkerStep[T], args: tuple[object, ...]) -> T:
-    """Run a step in this process, blocking."""
+    """Run `step(adapters, *args)` in this process, blocking, and return its result.
+
+    Its LLM calls are charged to `cause`. On Ray it runs at a low CPU priority.
+    """
 
     def run() -> T:
         """Run the step on this thread's event loop, with the current LLM and the caller's cause."""

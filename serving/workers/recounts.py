@@ -25,7 +25,10 @@ class RoomChecks:
         self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, self.conflicts)
 
     async def follow_events(self, events: Sequence[StoredEvent]) -> None:
-        """Check the rooms after new events of one twin or room: at once offline, and otherwise in a job."""
+        """Check rooms for recounts and conflicts after new events of one twin or room.
+
+        Without an LLM that happens at once, and otherwise in a queued job.
+        """
         await self._adapters.llm.refresh()
         if self._adapters.model is None:
             await self._recounts.handle_events(events)
@@ -44,7 +47,7 @@ class RoomChecks:
         await self._adapters.postgres.enqueue([job])
 
     async def run_job(self, stream: str, first: int, last: int) -> None:
-        """Check the rooms after the events of a stream with the versions `first` to `last`."""
+        """Check rooms for recounts and conflicts after a stream's events with the versions `first` to `last`."""
         events = await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
         await self._recounts.handle_events(events)
 

@@ -85,7 +85,10 @@ class Scheduler:
         await running  # Propagates the runner's error.
 
     async def _tick(self) -> None:
-        """Run each periodic step. Failures are logged, but a lost database raises `SyncError`."""
+        """Check for clock jumps, start due polls, webhooks and notifications, and scan the watched folder.
+
+        Failures are logged, but a lost database raises `SyncError`.
+        """
         steps = (
             self._clock_steps.check,
             self._adapters.connections.enqueue_due,
@@ -153,7 +156,10 @@ class Scheduler:
         raise RetryJob(outcome.reason, backoff.compute_delay(job.attempts, outcome.after_s or None))
 
     async def _dead_letter(self, job: QueuedJob, outcome: JobOutcome) -> None:
-        """Dead-letter a job. File jobs never get here, because the pipeline counts their attempts."""
+        """Record a job that has used up its attempts as a dead letter, from which it can be run again.
+
+        File jobs never get here, because the pipeline counts their attempts.
+        """
         person = job.args.get("person")
         source = job.task
         name = job.task

@@ -150,7 +150,11 @@ class FileReader:
     async def _commit(
         self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
     ) -> None:
-        """Journal one file's part of a result, merged with what the person has changed meanwhile."""
+        """Journal the statements extracted from one file, merged with what the person has changed meanwhile.
+
+        `queued` are that file's texts, and `texts` all from which `extraction` was made. The former get `state` in the
+        same transaction, or leave the queue for None.
+        """
         adapters = self._adapters
         uid = self._author.uid
         now = self._adapters.clock.now()
@@ -173,7 +177,10 @@ class FileReader:
         keys = await self._queue.list_keys(ids)
 
         async def plan(query: EventQuery) -> list[NewEvent]:
-            """Return the events to append, given the journal as it is under the stream's lock."""
+            """Return the events to append, given the journal as it is under the stream's lock.
+
+            Raises a retryable SyncError if some of the text was forgotten or erased meanwhile.
+            """
             statements = [extracted.statement for extracted in extraction.statements]
             sources = [text.source for text in found]
             events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
@@ -217,7 +224,9 @@ class _ProfileUpdate:
                     yield text.build_event(statement, self._upload)
 
     def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
-        """Yield the events that merge each text's new statements with its earlier ones.
+        """Yield the events that add each text's new statements, and retract the earlier ones that they replace.
+
+        Further events share the text with the file's project, and keep its private sentences from it.
 
         Args:
             is_rereading: Whether the texts were read offline before, so that their project already has its copies.
@@ -269,7 +278,7 @@ class QueueReader:
         self._queue = TextQueue(adapters.postgres, person)
 
     async def read_messages(self, twin: TwinHandle) -> bool:
-        """Have the person's twin read a batch of messages. Return whether there was one."""
+        """Have the person's twin extract entries from a batch of waiting messages. Return whether there was one."""
 
         async def read(batch: Batch) -> None:
             """Have the twin read these messages, and take them off the queue."""
@@ -289,7 +298,11 @@ class QueueReader:
         return bool(batch)
 
     async def read_files(self, twin: TwinHandle | None = None) -> bool:
-        """Read a batch of imported text. An LLM needs the `twin`, for its entries. Return whether there was one."""
+        """Extract entries from the next batch of imported text. Return whether there was one.
+
+        An LLM needs the `twin`, for its current entries. Once no text is left, the files that wait to be shared are
+        queued again.
+        """
         if self._model:
             await self._wait_for_further_files()
             batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)

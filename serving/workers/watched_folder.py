@@ -75,7 +75,10 @@ class FolderWatcher:
             log.warning("cannot access a watched path", extra={"error": error})
 
     async def _try_ingest(self, uid: str, path: Path) -> bool:
-        """Ingest a file and return whether it was queued. Its own faults are logged, and the server's are raised."""
+        """Queue a file as an upload. Return False if it has disappeared, or after logging an error of its own.
+
+        Disk errors and outages are raised instead, so that the file is tried again.
+        """
         try:
             return await self._ingest(uid, path)
         except Exception as error:
