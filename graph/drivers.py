@@ -345,6 +345,7 @@ class DisabledLlm(LLMClient):
 
     @override
     async def _generate_response(self, *args: object, **options: object) -> dict[str, Any]:
+        """Raise `AssertionError`, because Graphiti must never call an LLM."""
         raise AssertionError("Graphiti called an LLM, but Parley only writes structured facts")
 
 
@@ -352,5 +353,5 @@ class DisabledReranker(CrossEncoderClient):
     """The cross-encoder that Graphiti requires. Our searches use reciprocal rank fusion instead."""
 
     async def rank(self, query: str, passages: list[str]) -> list[tuple[str, float]]:
-        """Raise `AssertionError`."""
+        """Raise `AssertionError`, because no search may use a cross-encoder."""
         raise AssertionError("Graphiti asked for a cross encoder; use its RRF recipes")

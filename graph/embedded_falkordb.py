@@ -71,7 +71,8 @@ def _describe_server(folder: Path) -> SharedServer:
 def _is_ready(sockets: Path) -> bool:
     """Return whether the server answers a ping on its socket in the folder `sockets`.
 
-    A plain socket is used, since redis-py would retry for seconds while the server loads its data.
+    Raises `TimeoutError` if it hangs. A plain socket is used, since redis-py would retry for seconds while the server
+    loads its data.
     """
     try:
         with socket.socket(socket.AF_UNIX) as connection:
@@ -98,7 +99,10 @@ def _find_binaries() -> tuple[Path, Path]:
 
 
 def _prepare_launch(server: SharedServer, executable: Path, module: Path) -> LaunchSpec:
-    """Prepare the folders for data and socket, and return the command that starts the server."""
+    """Prepare the folders for data and socket, and return the command that starts the server.
+
+    Interrupted snapshots are deleted, and missing system libraries are downloaded.
+    """
     data = server.folder / "data"
     data.mkdir(exist_ok=True)
     for leftover in data.rglob("temp-*"):  # an interrupted snapshot, which no erasure would reach

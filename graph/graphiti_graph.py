@@ -67,7 +67,10 @@ class GraphitiGraph:
         self._readers: dict[str, Graphiti] = {}  # for the groups whose embedder has been checked
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
-        """Store facts. Each ends the one before it in its slot, in any order of arrival. Idempotent.
+        """Store facts and their entities. Idempotent.
+
+        Facts with the same source, `slot` and family of relations each end where the next begins, in any order of
+        arrival.
 
         Raises:
             ValueError: A relation does not allow its source or target, or a group name is invalid.
@@ -197,6 +200,7 @@ class GraphitiGraph:
         return self._build_graphiti(await self._database.get_driver(validate_group(group)))
 
     def _build_graphiti(self, driver: GraphDriver) -> Graphiti:
+        """Build a `Graphiti` on the driver, with this graph's embedder and without an LLM or reranker."""
         return Graphiti(
             graph_driver=driver,
             llm_client=DisabledLlm(),
@@ -235,6 +239,7 @@ class GraphitiGraph:
         """
 
         async def read() -> list[T]:
+            """Run the operation, first building and caching the group's `Graphiti`. Return [] for an unknown group."""
             if (graphiti := self._readers.get(group)) is None:
                 if not await self._check_group(validate_group(group)):
                     return []
@@ -247,7 +252,7 @@ class GraphitiGraph:
         return await self._run(read)
 
     async def _check_group(self, group: str) -> bool:
-        """Return whether the group exists, and raise if its vectors come from another embedder."""
+        """Return whether the group exists. Raises `RetrievalError` if its vectors come from another embedder."""
         records = await self._database.read(group, queries.READ_EMBEDDER, {})
         configured = (self._embedder.model, self._embedder.dimension)
         for record in records:
@@ -310,7 +315,7 @@ class GraphitiGraph:
             await self._database.write(group, queries.WRITE_EMBEDDER, record)
 
     async def _load_slots(self, group: str, intervals: Sequence[FactInterval]) -> dict[str, StoredFact]:
-        """Return, by ID, the stored facts that share a slot with one of these."""
+        """Return, by ID, the stored facts in the same slots as these: all that may supersede them or be superseded."""
         slots = sorted({rows.derive_slot_id(fact.source, fact.relation, fact.slot) for fact in intervals})
         found = await self._database.read(group, queries.SLOT_FACTS, {"slots": slots}) if slots else []
         return {row["id"]: StoredFact(rows.parse_interval(row), row) for row in found}
@@ -393,9 +398,9 @@ class GraphitiGraph:
             await self._database.write(group, queries.build_typed_edge_query(relation), {"facts": batch})
 
     async def _invalidate_superseded(self, group: str, intervals: Sequence[FactInterval]) -> None:
-        """Correct end times until a read finds nothing to correct.
+        """End each stored fact in these intervals' slots where its successor begins, or reopen it if that is gone.
 
-        Concurrent writers may miss each other's facts, but the last one to write reads them all.
+        This repeats until nothing changes: concurrent writers may miss each other's facts, but the last reads them all.
         """
         while changed := rows.correct_end_times((await self._load_slots(group, intervals)).values()):
             by_relation: dict[Relation, list[dict[str, Any]]] = {}

@@ -123,7 +123,10 @@ def shut_down(home: Path) -> bool:
 
 
 def reset(home: Path, library: Path) -> Neo4jLogin:
-    """Restart the server without its data. Only this removes deleted text from Neo4j's files."""
+    """Delete the data of the server in `home`, restart it from the jars in `library`, and return its login.
+
+    Only this removes deleted text from Neo4j's files.
+    """
     shut_down(home)
     for saved in (home / "data" / part / "neo4j" for part in ("databases", "transactions")):
         if saved.exists():
@@ -153,6 +156,7 @@ def _is_listening(home: Path) -> bool:
 
 
 def _read_login(home: Path) -> Neo4jLogin:
+    """Read the server's connection details from `login.json` in its folder."""
     saved = json.loads((home / "login.json").read_text())
     return Neo4jLogin(f"bolt://127.0.0.1:{saved['port']}", "neo4j", saved["password"])
 

@@ -120,7 +120,7 @@ def describe_fact(fact: Fact) -> str:
 
 
 def get_relation_family(relation: str) -> tuple[str, ...]:
-    """Return the relations that supersede this one within a slot, including itself."""
+    """Return the relations whose facts can supersede this one's: itself, or all of LIKES, DISLIKES and DEALBREAKER."""
     return PREFERENCE_RELATIONS if relation in PREFERENCE_RELATIONS else (relation,)
 
 

@@ -168,7 +168,7 @@ def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
 
 
 def _build_end_marker(fact: Fact, key: str) -> Fact:
-    """Build a fact of zero duration in another slot, which ends the fact before it there."""
+    """Copy a fact with zero duration into the slot `key`, so that the earlier statement with that key ends."""
     return fact.replace(
         relation=_RELATION_BY_KEY_PREFIX.get(key.partition(":")[0], Relation.DEALBREAKER),
         target=topic(fact.target.name),
@@ -349,7 +349,10 @@ def build_proposal_nodes(events: Sequence[StoredEvent]) -> list[Entity]:
 
 
 def _label_options(asked: RoomQuestion, pools: Sequence[StoredEvent[PoolBuilt]]) -> dict[str, str]:
-    """Return labels by option ID. What was added in the room can be withdrawn, so the graph gets none of its words."""
+    """Return the labels of a room's options by ID, with a placeholder for those that were added in the room.
+
+    They can be withdrawn, so the graph gets none of their words.
+    """
     labels = {}
     for stored in pools:
         for option in stored.event.pool.options:
@@ -381,6 +384,7 @@ def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes:
 
 
 def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
+    """Build the node of a person's twin, with their display name from `names`, or else their ID."""
     return twin(person, (names or {}).get(person, person))
 
 
@@ -422,7 +426,7 @@ def _build_vote_facts(
 
 
 def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> Entity:
-    """Build the node of a ballot, with its scores.
+    """Build the node of a ballot, with its scores. `number` tells one person's ballots on the question apart.
 
     Its confidence is that in the chosen option, or the mean over all options if none was chosen.
     """

@@ -56,7 +56,10 @@ class FactInterval(NamedTuple):
 
 
 def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime | None]:
-    """Return when each fact ends, by ID, or None if it is still valid. Input order does not matter."""
+    """Return when each fact ends, by ID: at its stated end or when the next in its slot begins, whichever is first.
+
+    None means that it has no end. Input order does not matter.
+    """
     slots: dict[Slot, list[FactInterval]] = {}
     for interval in intervals:
         slots.setdefault(interval.slot_key, []).append(interval)
@@ -131,7 +134,7 @@ def parse_interval(row: Row) -> FactInterval:
 
 
 def parse_time(value: object) -> datetime | None:
-    """Convert a FalkorDB ISO string or a Neo4j time to UTC. None stays None."""
+    """Convert a FalkorDB ISO string or a Neo4j time to UTC. None stays None, and other types raise `TypeError`."""
     if value is None:
         return None
 

@@ -64,6 +64,7 @@ class SearchQueries(SearchInterface):
     async def edge_fulltext_search(
         self, driver: Any, query: str, search_filter: Any, group_ids: list[str] | None = None, limit: int = 100
     ) -> list[EntityEdge]:
+        """Return the edges that pass the filter and contain a word of the query, best first. Rare words weigh more."""
         where, params = _filter_edges(driver, search_filter, group_ids)
         return await self._fetch_edges(
             f"UNWIND $words AS word CALL {_EDGE_INDEX[driver.provider]} YIELD relationship AS e "
@@ -83,6 +84,10 @@ class SearchQueries(SearchInterface):
         limit: int = 100,
         min_score: float = 0.7,
     ) -> list[EntityEdge]:
+        """Return the edges that pass the filter, most similar to the vector first. The two node UUIDs are ignored.
+
+        The cosine, scaled from 0 to 1, must exceed `min_score`.
+        """
         where, params = _filter_edges(driver, search_filter, group_ids)
         cosine = _COSINE[driver.provider].format(embedding="e.fact_embedding")
         source = "n:Entity" if search_filter.edge_source_node_uuids else "n"  # see `graph.queries`
@@ -101,6 +106,10 @@ class SearchQueries(SearchInterface):
         limit: int = 100,
         min_score: float = 0.7,
     ) -> list[EntityNode]:
+        """Return this group's nodes that have the filter's first label, most similar to the vector first.
+
+        The cosine, scaled from 0 to 1, must exceed `min_score`.
+        """
         cosine = _COSINE[driver.provider].format(embedding="n.name_embedding")
         return await self._fetch_nodes(
             f"MATCH (n:{search_filter.node_labels[0]} {{group_id: $group}})"

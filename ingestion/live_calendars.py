@@ -41,7 +41,10 @@ class LiveCalendars:
     load_decisions: Callable[[str], Awaitable[Mapping[str, str]]]
 
     async def sync[T](self, source: SourceConnection, connector: Connector, read: Callable[[], Awaitable[T]]) -> T:
-        """Write decisions if the person opted in, and then call `read`, even if writing failed."""
+        """Write the person's decisions to their calendar if they opted in, and then return the result of `read`.
+
+        `read` runs even if writing raises. If it fails for good, or has failed for hours, the calendar is marked stale.
+        """
         try:
             if source.wanted.get("write_back") is True and isinstance(connector, CalendarWriter):
                 decisions = await self.load_decisions(source.person)

@@ -74,7 +74,10 @@ class ConnectorPoller:
         return DONE
 
     async def _store_batch(self, polled: SourceConnection, fetched: FetchResult, *, is_last: bool) -> bool:
-        """Store files and cursor. Return False if the connection was changed or deleted meanwhile."""
+        """Store fetched files as an upload, with the new cursor. `is_last` marks the final batch of a poll.
+
+        Return False if the connection was changed or deleted meanwhile.
+        """
         files = [
             NewFile(name=file.name[:255], media_type=file.media_type, data=file.data, own=file.own)
             for file in fetched.files
@@ -85,6 +88,7 @@ class ConnectorPoller:
         is_current = True
 
         async def advance(connection: Connection) -> None:
+            """Save the cursor in the upload's transaction, and note whether the polled source is unchanged."""
             nonlocal is_current
             is_current = await self._connections.record_poll(connection, polled, fetched.cursor, is_last=is_last)
 

@@ -150,7 +150,10 @@ class Unpacker:
         return False
 
     def _unpack_archive(self, archive: Archive, names: list[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
-        """Yield an archive's files. `zip_data` is the zip itself, if small enough to store unchanged."""
+        """Yield a multi-file export, such as X's, as one zip, and the members outside its folder as separate files.
+
+        `zip_data` is the zip itself, or None if it is too large to store unchanged.
+        """
         export = _find_export(archive, names, zip_data)
         if export is not None:
             data, folder, members = export
@@ -200,7 +203,10 @@ class Unpacker:
                 yield self._read_member(archive, member.name)
 
     def _read_team(self, archive: Archive, member: _Member) -> dict[str, str]:
-        """Return the users that are listed beside an assistant's conversations, by ID."""
+        """Return the users in the `users.json` beside an AI assistant's conversations, by ID, or {} if there is none.
+
+        That file is then no longer reported as left out.
+        """
         users = str(PurePosixPath(member.name).with_name("users.json"))
         if not isinstance(member.parser, AssistantJsonParser) or users not in archive.names():
             return {}
@@ -208,7 +214,10 @@ class Unpacker:
         return read_team(archive.read(users, self._limit))
 
     def _skip_assistant_files(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Drop the files next to an assistant's conversations: its viewer, what it wrote and what it was shown."""
+        """Yield the members, but note those beside an AI assistant's conversations as left out instead.
+
+        They are its viewer, what it wrote and what it was shown.
+        """
         exports = {file.name for file in members if isinstance(file.parser, AssistantJsonParser | GeminiPageParser)}
         folders = {PurePosixPath(name).parent for name in exports}
         for member in members:
@@ -218,7 +227,7 @@ class Unpacker:
                 self._skipped["part of an assistant's export, author unknown"].append(member.name)
 
     def _skip_duplicate_chat(self, page: _Member, members: Sequence[_Member]) -> bool:
-        """Return whether a Telegram HTML page has a JSON counterpart, which holds more detail."""
+        """Return whether a Telegram HTML page has a fuller JSON counterpart. If so, note it as left out."""
         folders = [
             member.name.rpartition("/")[0] for member in members if isinstance(member.parser, TelegramJsonParser)
         ]
@@ -263,7 +272,10 @@ class Unpacker:
             return UnpackedFile(name, b"", error)
 
     def _keep_zipped(self, archive: Archive, chat: _Member, zip_data: bytes | None) -> UnpackedFile:
-        """Keep a lone chat zipped if its parser supports that, because the zip's name identifies the chat."""
+        """Return a zip's only chat as a zip if its parser supports that, and otherwise unpacked.
+
+        The zip's name identifies the chat.
+        """
         data = repack_members(archive, [chat.name], self._limit) if zip_data is None else zip_data
         if chat.parser.can_parse(self.name, data):
             return self._validate(self.name, data)
@@ -284,7 +296,7 @@ class Unpacker:
             yield UnpackedFile(name, b"", error)
 
     def _skip_generated(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Drop prose next to an export's data files, such as a README, which the user did not write."""
+        """Yield the members, but note an export's READMEs and viewer pages as left out: the user did not write them."""
         unknown = self._skipped.get(_UNKNOWN, ())
         data_folders = {str(PurePosixPath(name).parent) for name in unknown if name.lower().endswith(_DATA_SUFFIXES)}
         export_folders = data_folders | {str(parent) for name in data_folders for parent in PurePosixPath(name).parents}
@@ -299,6 +311,7 @@ class Unpacker:
                 yield member
 
     def _no_files_error(self) -> RejectedInputError:
+        """Build the error for a zip without any supported file, which lists what was left out."""
         message = " ".join(self.left_out) or "It is empty."
         advice = "Upload a supported export, or upload text files individually."
         return RejectedInputError("unsupported_type", f"{self.name!r} contains no supported files. {message}", advice)
@@ -307,7 +320,10 @@ class Unpacker:
 def _find_export(
     archive: Archive, names: Sequence[str], zip_data: bytes | None
 ) -> tuple[bytes, str, Sequence[str]] | None:
-    """Return a multi-file export's zip, root folder and members, or None."""
+    """Recognise a multi-file export, such as X's or LinkedIn's. Return its zip, root folder and members, or None.
+
+    If `zip_data` is None because the upload is too large, the needed members are zipped anew.
+    """
     everything: bytes | None = zip_data
     for parser in PARSERS:
         if isinstance(parser, _SINGLE_FILE_PARSERS):
@@ -337,6 +353,7 @@ def _find_export_root(members: Iterable[str]) -> str:
 
 
 def _is_chat(parser: Parser) -> bool:
+    """Return whether a parser reads chat exports, going by its package."""
     return type(parser).__module__.startswith("ingestion.parsers.chats.")
 
 

@@ -103,7 +103,10 @@ class _GuardedDavClient(DAVClient):
     def request(
         self, url: str, method: str = "GET", body: Any = "", headers: Any = None, *_args: Any, **_kwargs: Any
     ) -> DAVResponse:
-        """Send one of the library's requests through the guard, with the login and within the session's deadline."""
+        """Send one of the library's requests through the SSRF guard, with the login.
+
+        Raises `IngestionError` after the session's deadline, and `RejectedInputError` if the URL is no CalDAV server.
+        """
         if time.monotonic() > self._deadline:
             raise retryable_error(f"The calendar server took more than {_SESSION_S} seconds")
 
@@ -121,7 +124,10 @@ class _GuardedDavClient(DAVClient):
 
 
 def _find_calendars(client: Any, name: str) -> list[Any]:
-    """Return the calendar at the client's URL, or else the account's event calendars, filtered by `name`."""
+    """Return the calendar at the client's URL, or else the account's event calendars called `name` (all if empty).
+
+    Raises `RejectedInputError` if there is none.
+    """
     direct = client.calendar(url=client.url)
     properties = direct.get_properties([dav.ResourceType()], parse_response_xml=False)
     if properties.tree.find(f".//{cdav.Calendar.tag}") is not None:
@@ -147,9 +153,10 @@ def _read_components(calendars: list[Any]) -> list[str]:
 
 
 def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) -> None:
-    """Add, update and delete a person's copies in the only calendar, so that they equal `events`.
+    """Add, update and delete the events written for a person, so that they equal `events` (iCalendar texts by UID).
 
-    A property on each copy identifies its person and contents, so no state is kept and a retry is safe.
+    A property on each copy identifies its person and contents, so no state is kept and a retry is safe. Raises
+    `RejectedInputError` if there is more than one calendar.
     """
     if len(calendars) > 1:
         raise RejectedInputError("bad_connection", "Write-back needs a single calendar.", _advise_choice(calendars))
@@ -172,4 +179,5 @@ def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) 
 
 
 def _hash_text(text: str) -> str:
+    """Return the first 16 hex digits of a text's SHA-256."""
     return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -101,6 +101,7 @@ class GoogleCalendarConnector:
             http.close()
 
     def _needs_full_sync(self, cursor: dict[str, Any], now: datetime) -> bool:
+        """Return whether the cursor has no sync token, or the last full sync was at least a week ago."""
         if "token" not in cursor:
             return True
         return now - datetime.fromisoformat(cursor["synced"]) >= _FULL_SYNC_INTERVAL
@@ -155,7 +156,10 @@ class _Sync:
         return FetchResult(files=files, cursor={**cursor, "token": next_token, "uids": kept})
 
     def _fetch_pages(self, params: dict[str, Any]) -> tuple[dict[str, Any], list[dict[str, Any]], str]:
-        """Return the calendar metadata, the items of all pages and the next sync token."""
+        """Return the calendar's metadata, the events of all pages and the next sync token.
+
+        Raises a retryable `IngestionError` if the deadline or the page limit comes first.
+        """
         pages: list[dict[str, Any]] = []
         next_token = None
         while len(pages) < _MAX_PAGES and time.monotonic() < self._deadline:
@@ -194,7 +198,10 @@ class _Sync:
 
 
 def _merge_pages(pages: list[dict[str, Any]]) -> tuple[dict[str, Any], list[dict[str, Any]], str]:
-    """Return the calendar's metadata, the events of all pages and the next sync token."""
+    """Return the calendar's metadata, the events of all pages and the next sync token.
+
+    Raises a retryable `IngestionError` if the last page has no token.
+    """
     token = pages[-1].get("nextSyncToken")
     if not isinstance(token, str):
         raise retryable_error("Google returned no sync token")

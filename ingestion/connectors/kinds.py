@@ -111,10 +111,10 @@ class MissingConnector:
     steps: list[str]
 
     def validate(self, config: Mapping[str, Any]) -> NoReturn:
-        """Reject a new connection."""
+        """Always raise `RejectedInputError`, with the steps that set the connector up."""
         advice = " ".join([*self.steps, "Or upload an export instead."])
         raise RejectedInputError("not_configured", f"The {self.kind} connector is not set up.", advice)
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> NoReturn:
-        """Reject a poll of a connection that was created while the connector was set up."""
+        """Always raise `RejectedInputError`, as the connector of this existing connection is no longer set up."""
         self.validate(config)

@@ -59,7 +59,10 @@ class LinkedInConnector:
         return FetchResult(files=() if cursor.get("sha256") == sha256 else (file,), cursor={"sha256": sha256})
 
     async def _fetch_page(self, client: WebClient, address: WebAddress) -> WebResponse:
-        """Fetch a profile if robots.txt allows it, following redirects to a renamed one but not to the sign-in page."""
+        """Fetch a profile, following redirects to a renamed one but not to the sign-in page.
+
+        Raises `RejectedInputError` if robots.txt forbids it or there are too many redirects.
+        """
         robots = RobotsCache(client, self._http_config.user_agent)
         for _ in range(_MAX_REQUESTS):
             if not (await robots.get_rules(address)).allows(address):
@@ -88,7 +91,10 @@ class LinkedInConnector:
 
 
 def _require_profile(page: WebResponse) -> bytes:
-    """Return the body if it is a profile. LinkedIn blocks with status 999, or a sign-in page with 200."""
+    """Return the body if it is a profile. Else raise `RejectedInputError`, or `IngestionError` if a retry may help.
+
+    LinkedIn blocks with status 999, or a sign-in page with 200.
+    """
     if page.status == 429 or 500 <= page.status < 600:
         raise retryable_error(f"LinkedIn asks to wait ({page.status})", page.retry_after_s)
     if page.status in (404, 410):

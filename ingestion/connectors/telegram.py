@@ -152,7 +152,10 @@ class TelegramConnector:
             await asyncio.gather(client.disconnected, return_exceptions=True)  # Already raised by a request.
 
     def _parse_config(self, config: Mapping[str, Any]) -> TelegramConfig:
-        """Validate a connection's settings, replacing a link to a private group with that group's number."""
+        """Validate a connection's settings, replacing a link to a private group with that group's number.
+
+        Raises `RejectedInputError` if they are invalid, as an invitation link is.
+        """
         parsed = parse_config(TelegramConfig, config)
         if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
             return TelegramConfig.model_validate(dict(parsed) | {"chat": linked["number"]})
@@ -165,7 +168,10 @@ class TelegramConnector:
         return parsed
 
     def _load_session(self, config: TelegramConfig) -> StringSession:
-        """Load the session, which must point to the configured server or a Telegram data centre."""
+        """Load the connection's session, and point it at the configured server, if there is one.
+
+        Raises `RejectedInputError` if it is invalid or would lead to any other server outside Telegram's networks.
+        """
         try:
             session = StringSession(config.session.get_secret_value())
         except (ValueError, struct.error):
@@ -201,7 +207,10 @@ class _Poll:
         self.more = False
 
     async def fetch_new(self, history: timedelta) -> None:
-        """Fetch new messages oldest first, keeping a partial batch if rate limited."""
+        """Collect the next batch of messages, oldest first, and set `more` if it is full or cut short by a rate limit.
+
+        `history` is how far back the first poll of a chat reaches.
+        """
         bound = {"min_id": self._last} if self._last else {"offset_date": self._now - history}
         try:
             async for message in self._client.iter_messages(self._entity, limit=BATCH_SIZE, reverse=True, **bound):  # type: ignore[arg-type]
@@ -214,7 +223,7 @@ class _Poll:
         self.more = self.more or len(self._messages) == BATCH_SIZE
 
     async def fetch_edits(self) -> None:
-        """Fetch earlier messages that were edited since the last poll."""
+        """Collect the messages of the last 48 hours that were edited since the last poll, and note the edit times."""
         until = self._now - _EDIT_WINDOW
         known = self._changes
         self._changes = {}
@@ -258,9 +267,10 @@ class _Poll:
 
 
 async def _resolve_chat(client: TelegramClient, chat: str, peer: Mapping[str, Any] | None) -> Any:
-    """Resolve a chat, following a migration to a supergroup.
+    """Return Telethon's group or channel for a chat's name or ID, following a migration to a supergroup.
 
-    The cursor's `peer` is preferred, because name lookups are rate limited.
+    The cursor's `peer` is preferred, because name lookups are rate limited. Raises `RejectedInputError` for a private
+    chat, or a group that the account is not in.
     """
     if peer is None:
         named = None if _NUMBER.fullmatch(chat) else _NAME.fullmatch(chat)
@@ -292,7 +302,7 @@ async def _find_by_name(client: TelegramClient, name: str) -> Any:
 
 
 async def _find_by_id(client: TelegramClient, number: int) -> Any:
-    """Find a chat by its ID among the account's groups, since an ID alone does not grant access."""
+    """Find a chat by its ID among the account's groups, or raise `RejectedInputError`. An ID alone grants no access."""
     async for dialog in client.iter_dialogs(limit=_MAX_DIALOGS):
         if dialog.is_user:
             continue
@@ -310,7 +320,10 @@ def _serialize_peer(entity: Any) -> dict[str, int]:
 
 @asynccontextmanager
 async def _translate_errors(chat: str) -> AsyncGenerator[None]:
-    """Convert Telethon errors, dropping their causes, which contain requests."""
+    """Raise Telethon's errors in the block as `RejectedInputError` if permanent, else as a retryable `IngestionError`.
+
+    Their causes are dropped, because they contain requests.
+    """
     try:
         yield
     except (RejectedInputError, IngestionError):
@@ -347,7 +360,7 @@ def _get_chat_type(entity: Any) -> str:
 
 
 def _get_edit_time(message: Any) -> datetime | None:
-    """Return the last edit time, ignoring the hidden edits that reactions cause."""
+    """Return when a message was last edited, or None if never. The hidden edits that reactions cause do not count."""
     return message.edit_date if message.edit_date and not message.edit_hide else None
 
 

@@ -139,7 +139,11 @@ class TwitterConnector:
         return FetchResult(files=pull.build_files(handle), cursor=pull.cursor, more=pull.before is not None)
 
     def _start_pull(self, response: dict[str, Any], handle: str, cursor: dict[str, Any]) -> _Pull:
-        """Resume from the cursor, after checking that the handle still belongs to the same account."""
+        """Return the paging state, resumed from the cursor, for the account in the `response` to a user lookup.
+
+        Raises `RejectedInputError` if the handle now belongs to another account, and `IngestionError` for a bad
+        response.
+        """
         user = response.get("data")
         if not isinstance(user, dict):
             raise retryable_error("X returned an invalid response")
@@ -182,7 +186,7 @@ class TwitterConnector:
         return _check_response(response, handle)
 
     def _compute_retry_delay(self, error: tweepy.TooManyRequests) -> float | None:
-        """Return the seconds until the rate limit resets, plus one for clock skew."""
+        """Return the seconds until the rate limit resets, plus one for clock skew, up to an hour. None if unknown."""
         if error.reset_time is None:
             return None
         return min(3600.0, max(1.0, error.reset_time + 1 - self._clock.now().timestamp()))
@@ -204,7 +208,10 @@ def _check_response(response: Any, handle: str) -> dict[str, Any]:
 
 
 def _validate_schema(response: dict[str, Any]) -> dict[str, Any]:
-    """Check that all tweets and users have IDs, and return the response with `includes` and `meta` filled in."""
+    """Return the response with `includes` and `meta` filled in.
+
+    Raises a retryable `IngestionError` if it is malformed, or a tweet or user has no valid ID.
+    """
     data = response.get("data") or []
     includes = response.get("includes") or {}
     meta = response.get("meta") or {}
@@ -219,6 +226,7 @@ def _validate_schema(response: dict[str, Any]) -> dict[str, Any]:
 
 
 def _is_id(value: object) -> bool:
+    """Return whether a value can be the ID of a tweet or user: a string of up to 20 digits."""
     return isinstance(value, str) and value.isascii() and value.isdigit() and len(value) <= 20
 
 
@@ -247,6 +255,7 @@ class _BaseUrlAdapter(HTTPAdapter):
 
     @override
     def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
+        """Rewrite a request's URL from tweepy's fixed host to the base URL, and send it with our timeout."""
         assert request.url is not None
         assert request.url.startswith(f"{_DEFAULT_BASE_URL}/")
         request.url = self._base + request.url.removeprefix(_DEFAULT_BASE_URL)

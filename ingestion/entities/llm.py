@@ -85,7 +85,7 @@ class GeminiExtractor:
             raise NerError(f"Gemini failed: {cause}", retryable=cause.retryable) from cause
 
     async def close(self) -> None:
-        """Leave the queue, and close the HTTP connections."""
+        """Leave the shared queue for Gemini's rate limit, and close the HTTP connections."""
         await self._endpoint.aclose()
 
 

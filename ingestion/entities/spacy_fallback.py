@@ -111,6 +111,7 @@ async def _run_backend(
     results: dict[int, EntityExtraction] = {}
 
     async def run_batch(batch: Sequence[int]) -> None:
+        """Add the entities of the texts at these indexes to `results`. Log errors, but raise `LlmUnavailable`."""
         try:
             async with slots:
                 found = await backend.find([texts[index] for index in batch])
@@ -134,7 +135,10 @@ def select_backends(
     store: TrafficStore | None = None,
     meter: UsageMeter | None = None,
 ) -> list[EntityBackend]:
-    """Return Gemini, with `store` and `meter`, if it is configured; `model`, unless that is Gemini too; and spaCy."""
+    """Return the entity backends in order of preference: Gemini if configured, any other `model`, and spaCy.
+
+    `store` and `meter` pace and charge Gemini's requests.
+    """
     backends: list[EntityBackend] = []
     is_gemini = settings.llm is not None and settings.llm.provider == "google"
     if settings.has_gemini or is_gemini:

@@ -39,7 +39,10 @@ _SAMPLE_CHARS = 60  # The first message of this length says enough to be recogni
 
 
 def _match_full_name(authors: Set[str], person: Author) -> frozenset[str]:
-    """Return the authors with the person's name or an alias. Of several accounts, only one named by its handle."""
+    """Return the authors with the person's name or an alias, ignoring a suffix such as "(she/her)".
+
+    If several accounts match, only those whose handle is one of the person's names are kept.
+    """
     names = (person.name, *person.aliases)
     matches = _match_authors(authors, names)
     handles = {author: split_author(author)[1] for author in matches if split_author(author)[1:]}
@@ -104,7 +107,7 @@ def _simplify(name: str) -> str:
 
 
 def _match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[str]:
-    """Match authors by name. If both "Ana" and "~Ana" match, keep only the exact spelling."""
+    """Return the authors whose name or handle is among `names`. Of "Ana" and "~Ana", only the exact spelling counts."""
     keys = {author: set(map(_exact_name_key, split_author(author))) for author in authors}
     exact = set(map(_exact_name_key, names)) & {key for author_keys in keys.values() for key in author_keys}
     wanted = set(map(normalize_name, names))
@@ -230,7 +233,10 @@ class DocumentAuthorship:
         return matches
 
     def _is_dictation(self) -> bool:
-        """Return whether a recording has one author and no name. Long captions without labels may be of a meeting."""
+        """Return whether a transcript seems to be of one unnamed speaker: short and unlabelled, or all "Speaker 1".
+
+        Long captions without labels may be of a meeting.
+        """
         document = self._document
         if document.is_unlabelled_speech:
             return len(document.text) <= _MAX_DICTATION_CHARS
@@ -268,7 +274,10 @@ class DocumentAuthorship:
         return receiving or senders, _match_short_name(authors, person, self._upload.members)
 
     def _find_writer(self) -> FileAuthors:
-        """Return the one author of a continuous text. Tables, calendars and lists of fields have none."""
+        """Return the one author of a continuous text: the uploader, unless a byline or metadata names another.
+
+        Tables, calendars and lists of fields have none.
+        """
         document = self._document
         person = self._upload.person
         if document.is_records or document.calendar or document.stated:
@@ -305,9 +314,10 @@ def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
 
 
 def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadContext:
-    """Return the upload as it is to be imported, given who wrote its document.
+    """Return the upload without its project if it is unknown whose messages are whose, or with a claimed byline.
 
-    Messages are not shared while the uploader's are unknown, because only extraction shows which of them are private.
+    Messages are not shared while the uploader's are unknown, because only extraction shows which of them are private. A
+    byline is claimed if they have answered that it is theirs.
     """
     speakers = DocumentAuthorship(document, upload).speakers
     if document.items and speakers.needs_answer:
@@ -355,7 +365,11 @@ def apply_answers(speakers: FileAuthors, sha256: str, answers: Sequence[Answered
 
 
 def _infer_own_names(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[str], bool]:
-    """Return the uploader's names, and whether to ask because of a name that they have not been asked about."""
+    """Return which of a file's authors are the uploader, and whether the uploader must be asked.
+
+    Certain matches come first, then names chosen in earlier `answers`, then likely matches. Without any, they are
+    asked, unless they only received the file or every name is ruled out.
+    """
     certain = {author.name for author in speakers.authors if author.match == "certain"}
     likely = {author.name for author in speakers.authors if author.match == "likely"}
     unasked = {author.name for author in speakers.authors if author.match != "excluded"}

@@ -97,7 +97,7 @@ def find_page(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
 
 
 def _group_units(text: str, offsets: ByteOffsets, previous_ends: Sequence[int]) -> Iterator[tuple[int, list[Unit]]]:
-    """Yield each chunk's number and its units, keeping the borders of an earlier import as far as they go."""
+    """Yield each chunk's number and sentences, keeping the bytes at which an earlier import ended its chunks."""
     for number, units in groupby(_iter_units(text), key=lambda unit: bisect_left(previous_ends, offsets[unit[1]])):
         if number < len(previous_ends) or offsets[len(text)] <= CHUNK_TOKENS:  # a short text needs no tokenizer
             yield number, list(units)
@@ -134,7 +134,7 @@ def _cut_sentence(text: str, start: int, end: int) -> list[int]:
 
 
 def _measure_indent(text: str, line: int) -> int:
-    """Count the whitespace and byte order marks at the start of a line."""
+    """Count the whitespace and byte order marks from the character offset `line`, where a line starts."""
     position = line
     while position < len(text) and (text[position].isspace() or text[position] == "\ufeff"):
         position += 1
@@ -173,7 +173,10 @@ def _pack_units(text: str, units: list[Unit]) -> Iterator[list[Unit]]:
 
 
 def _choose_cut(group: list[Unit], following: Unit) -> int:
-    """Return how many units of a full group form the next chunk."""
+    """Return how many sentences of a full group form the next chunk.
+
+    The cut is at the last of the strongest boundaries (heading, block, sentence) in the group's second half.
+    """
     candidates = [*range(max(1, len(group) // 2), len(group)), len(group)]
     boundaries = [*group, following]
     return max(candidates, key=lambda cut: (boundaries[cut][2], cut))
@@ -214,7 +217,10 @@ def _split_long_units(text: str, units: list[Unit], wordpieces: Wordpieces) -> I
 
 
 def _find_word_boundary(text: str, left: int, pieces: list[tuple[int, int]]) -> int:
-    """Return the last wordpiece within the limit that starts a word, or else the limit."""
+    """Return the index of the wordpiece at which to cut an overlong passage: a word's start, or else the limit.
+
+    `pieces` are character ranges, counted from the offset `left` of the text.
+    """
     for cut in range(PASSAGE_WORDPIECES, PASSAGE_WORDPIECES // 2, -1):
         if text[left + pieces[cut][0] - 1].isspace():
             return cut
@@ -258,7 +264,7 @@ def find_provenance(source: SourceText, author: Author, today: date, start: int 
 
 
 def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) -> tuple[AttributedPassage, ...]:
-    """Split passages by author and date."""
+    """Cut passages where the author or date changes, and mark each piece with its date and as own or not."""
     attributed: list[AttributedPassage] = []
     for passage in passages:
         for entry, begin, written_at in _split_by_entry(passage, origin.entries):

@@ -71,7 +71,10 @@ class ClaimHistory:
                 self._discarded.update(event.ids)
 
     def _apply_request(self, request: Forgotten, at: datetime) -> None:
-        """Silence the sentences that a request to forget names, and disown or discard its statements."""
+        """Record a request to forget: hide its sentences, and mark its statements from files as "not me".
+
+        Its other statements are discarded, unless they were corrected before.
+        """
         self._silenced |= dict.fromkeys(request.silenced, at)
         for id in self._stated.keys() & request.ids:
             if self._stated[id].span:
@@ -93,7 +96,11 @@ class ClaimHistory:
                 self._messages[key].append(current)
 
     def settle(self, source: SourceText, found: Sequence[ExtractedStatement]) -> list[ExtractedStatement]:
-        """Return what a file's text states: what its corrected sentences gave before, and the rest of `found`."""
+        """Return the statements `found` in a file's text, adjusted to what the person has corrected or forgotten.
+
+        A corrected sentence gives its earlier entries again. New sentences that repeat a removed claim are noted for
+        `build_silencing_events`.
+        """
         if not (found or self._by_sentence):
             return []
 
@@ -111,7 +118,10 @@ class ClaimHistory:
     def _settle_statement(
         self, statement: Statement, quoted: Sequence[LocatedSentence], settled: Sequence[LocatedSentence]
     ) -> Statement | None:
-        """Return what is kept of a statement that was newly found in the `quoted` sentences, or None to drop it."""
+        """Apply the person's corrections to a statement newly found in the `quoted` sentences. None drops it.
+
+        From the `settled` sentences, which they have corrected, only a hard limit that was missed before is kept.
+        """
         has_new_words = any(sentence not in settled for sentence in quoted)
         if statement.is_unread:
             return statement if has_new_words else None
@@ -127,7 +137,7 @@ class ClaimHistory:
         return self._keep_missed_limit(statement, earlier) if earlier else self.apply_corrections(statement)
 
     def _hide_if_silenced(self, extracted: ExtractedStatement) -> ExtractedStatement:
-        """Hide a statement's words if this reading has found a removed claim in one of its sentences."""
+        """Hide a statement's quote if this import found a claim that the person has removed in the same sentence."""
         statement = extracted.statement
         is_silenced = any(sentence in self._newly_silenced for sentence in statement.sentences)
         if is_silenced and not statement.is_unread:
@@ -135,11 +145,11 @@ class ClaimHistory:
         return extracted
 
     def _list_entries(self, sentence: str) -> list[Statement]:
-        """List what the sentence with this fingerprint gave in the last file that had it."""
+        """List the statements taken from the sentence with this fingerprint, in the last file that had it."""
         return next(reversed(self._by_sentence.get(sentence, {}).values()), [])
 
     def _find_correction_time(self, entry: Statement) -> datetime:
-        """Return when it was last corrected, or contradicted in a message or a form. Otherwise `NEVER`."""
+        """Return when an entry was last corrected, or contradicted in a message or a form. Otherwise `NEVER`."""
         messages = self._messages.get(entry.key, ()) if entry.dated_by != "message" else ()
         later = (message for message in messages if message.stated_at >= entry.stated_at)
         times = [message.stated_at for message in later if identify_claim(message) != identify_claim(entry)]
@@ -151,19 +161,25 @@ class ClaimHistory:
         return _is_taken_back(entry) or entry.unused or is_contradicted
 
     def _needs_question(self, entry: Statement, day: datetime) -> bool:
-        """Return whether a lifted limit stands under a new date, on or after the day on which it was lifted."""
+        """Return whether to ask the person about a limit that they withdrew, and that a file repeats under `day`.
+
+        That is so if `day` is later than the entry, and not before the day of its withdrawal.
+        """
         is_limit = entry.is_vital if _is_removed(entry) else entry.value.is_hard and self._is_lifted(entry)
         return is_limit and day > max(entry.stated_at, self._find_correction_time(entry) - timedelta(days=1))
 
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
-        """Return whether a sentence was silenced, or its entries corrected, after `since`, so it is not read again."""
+        """Return whether the person forgot a sentence or corrected its entries after `since`, so it is not reread.
+
+        Very short sentences do not count, since their meaning depends on their heading.
+        """
         if sentence.words > 1 and self._silenced.get(sentence.fingerprint, NEVER) > since:
             return True
         times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
     def _repeat_entries(self, settled: Sequence[LocatedSentence], source: SourceText) -> Iterator[ExtractedStatement]:
-        """Yield copies of the entries that the settled sentences gave before, placed in this text."""
+        """Yield copies of the entries that the corrected (`settled`) sentences gave before, placed in this text."""
         dates = [(0, NEVER if source.dated_by == "upload" else source.written_at)]
         dates += find_provenance(source, self._author, self._now.date()).entries
         days: defaultdict[str, list[datetime]] = defaultdict(list)
@@ -185,7 +201,7 @@ class ClaimHistory:
     def _copy_entry(
         self, entry: Statement, sentence: str, days: Sequence[datetime], written_at: datetime
     ) -> list[Statement]:
-        """Return what an entry becomes in a text that repeats its sentence under the dates `days`.
+        """Copy an entry for a text that repeats its sentence (a fingerprint) under the dates `days`.
 
         A date may merely have moved. So a lifted entry holds again only if its sentence stands under dates both before
         and after its correction. Otherwise it stays as corrected, and the person may be asked about it.
@@ -217,7 +233,11 @@ class ClaimHistory:
         return self.apply_corrections(statement)
 
     def apply_corrections(self, statement: Statement) -> Statement | None:
-        """Return a file's statement as its claim stands. None if that was taken back, and this does not say it anew."""
+        """Return a statement from a file with the person's earlier corrections of the same claim applied.
+
+        None means that they removed the claim and this does not say it anew; its sentences are then noted for hiding. A
+        withdrawn limit that may be meant anew becomes an `Unread` statement, which they are asked about.
+        """
         known = self._by_claim.get(identify_claim(statement), [])
         sentences = fingerprint_statements([statement])
         unchanged = [entry for entry in known if entry.span and sentences & fingerprint_statements([entry])]
@@ -249,9 +269,10 @@ class ClaimHistory:
         self._newly_silenced |= dict.fromkeys(fingerprint_statements([statement]) - self._silenced.keys(), at)
 
     def _follow(self, statement: Statement, corrected: Statement) -> Statement | None:
-        """Give a statement the corrections of its claim. If that was removed, silence it and return None.
+        """Copy the corrections of an earlier statement of the same claim to a new one.
 
-        Only words that the person saw get a wider audience.
+        If the claim was removed, note the new sentences for hiding and return None. Only words that the person saw get
+        a wider audience.
         """
         if _is_removed(corrected):
             return self._silence(statement, self._find_correction_time(corrected))
@@ -267,7 +288,7 @@ class ClaimHistory:
         return _date_like(copy, corrected, statement.stated_at) if corrected.span or corrected.was_ended else copy
 
     def build_silencing_events(self) -> list[NewEvent]:
-        """Build the event that withholds the sentences in which this reading has found a removed claim, if any."""
+        """Build a `Forgotten` event for the newly read sentences that repeat a claim the person removed, if any."""
         if not (sentences := sorted(self._newly_silenced)):
             return []
         key = f"silenced:{hash_parts(*sentences)}"
@@ -308,12 +329,12 @@ def _get_known_time(written_at: datetime, dated_by: DatedBy) -> datetime:
 
 
 def _is_removed(entry: Statement) -> bool:
-    """Return whether the person has disowned an entry."""
+    """Return whether the person has marked an entry as "not me", or had it forgotten."""
     return entry.correction is not None and entry.correction.change == "not_me"
 
 
 def _is_taken_back(entry: Statement) -> bool:
-    """Return whether an entry was ended or disowned."""
+    """Return whether an entry was ended, or marked as "not me" or "not any more"."""
     return entry.was_ended or (entry.correction is not None and entry.correction.change in ("not_me", "not_any_more"))
 
 

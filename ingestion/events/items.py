@@ -56,11 +56,14 @@ class DocumentItems:
         return add_context(add_origin(source, self._document.source, item.thread), self.get_links(item), self._messages)
 
     def get_links(self, item: Item) -> ReplyLinks:
-        """Return what an item answers."""
+        """Return the IDs of the message that an item answers and of those before it. Empty if it answers nothing."""
         return self._links.get(item.start, _NO_LINKS)
 
     def note_stored(self, stored: Sequence[StoredEvent]) -> None:
-        """Note whose words the journal has held these items to be, which an answer or a new alias may have changed."""
+        """Remember which items the journal holds as the uploader's own and which as other people's.
+
+        An answer or a new alias may have changed that since, which affects how a new revision ranks.
+        """
         for item in select_events(stored, ItemImported):
             if item.own:
                 self._stored_as_own.add(item.revision.item)
@@ -82,7 +85,10 @@ class DocumentItems:
     def build_version(
         self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False, is_bulk: bool = False
     ) -> ItemVersion:
-        """Build the events for an item and its statements. See `ItemImported` for the flags."""
+        """Build an item's revision, with the journal events for the item and its statements.
+
+        A `deferred` item is left to be read later, and `is_bulk` marks one of a large import.
+        """
         upload = self._upload
         confidential = self._is_confidential(item)
         if item.is_direct:
@@ -158,7 +164,10 @@ class DocumentItems:
         return {item.start: (items, index) for items in ordered for index, item in enumerate(items)}
 
     def _is_confidential(self, item: Item) -> bool:
-        """Return whether the author requests secrecy right after an item, or before their first one."""
+        """Return whether an item's author asks for secrecy in their next message, or in all their earlier ones.
+
+        Only the same thread counts, and such a request is not itself confidential.
+        """
         messages, index = self._neighbours[item.start]
         if self._requests_secrecy(item.text):
             return False
@@ -182,13 +191,19 @@ class DocumentItems:
 
 
 def add_origin(text: SourceText, source: str, title: str) -> SourceText:
-    """Tell the extractor the `title` of a mail or page, and whether the format `source` is an assistant's or X's."""
+    """Return a text with its origin: the `title` of a mail or page as context, and flags for AI chats and tweets.
+
+    `source` is the file's format, such as "mail" or "twitter".
+    """
     context = title if source in ("mail", "website") else ""
     return text.replace(context=context, to_assistant=source == "assistant", is_tweet=source == "twitter")
 
 
 def list_replaceable_items(document: ParsedDocument, upload: UploadContext) -> list[str]:
-    """Return the IDs of the items that go if a newer version of the file lacks them. A chat's messages do not."""
+    """Return the IDs of a transcript's turns or a file's structured facts, which go if a newer version lacks them.
+
+    A chat's messages stay, so it has none.
+    """
     if document.source in ("transcript", "meeting"):
         return sorted(set(map(build_item_id, document.items)))
     return [] if document.items else list_item_ids(build_fact_versions(document, upload))

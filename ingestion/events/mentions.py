@@ -47,7 +47,7 @@ class MentionTagger:
         self._extract_bulk = extract_bulk or extract
 
     async def tag_next_batch(self, person: str) -> bool:
-        """Tag up to `TEXTS_PER_JOB` texts, or a run of messages, and advance the position. Safe to retry after a crash.
+        """Journal the named entities of a person's next batch of texts, and advance the position. Safe to retry.
 
         Returns:
             True if a follow-up job was queued, or False at the end of the journal.
@@ -88,7 +88,10 @@ def _make_key(source: NewEvent[TextImported]) -> str:
 
 
 def _take_batch(events: Sequence[StoredEvent]) -> tuple[list[StoredEvent[TextImported]], int]:
-    """Return the first events to tag and the last stream version that they cover."""
+    """Return the first `TEXTS_PER_JOB` texts to search for names, and the last stream version that they cover.
+
+    Messages in bulk do not count towards that limit.
+    """
     taggable = [text for text in select(events, ChunkImported, ItemImported) if _is_taggable(text.event)]
     texts = select_texts(taggable)
     is_bulk = _is_bulk(taggable)
@@ -124,6 +127,7 @@ def _is_bulk(sources: Sequence[NewEvent]) -> bool:
 
 
 def _is_message(source: NewEvent) -> bool:
+    """Return whether an event imports a message, as opposed to a post, a page or a chunk of a document."""
     return isinstance(source.event, ItemImported) and source.event.item_kind == "message"
 
 

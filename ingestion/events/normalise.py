@@ -164,6 +164,7 @@ def summarize_contents(
 
 
 def _has_own_passage(chunk: ChunkImported) -> bool:
+    """Return whether the uploader wrote any passage of a chunk."""
     return any(passage.own for passage in chunk.passages)
 
 

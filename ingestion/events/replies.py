@@ -93,7 +93,11 @@ def order_oldest_first(items: Sequence[Item]) -> Sequence[Item]:
 
 
 def _find_context(item: Item, thread: list[Item], labelled: Mapping[str, Item]) -> tuple[list[Item], Item | None]:
-    """Return the messages to read before an item, oldest first, and the one that it answers."""
+    """Return the messages to read before an item, oldest first, and the one that it answers, or None.
+
+    They are a direct reply's chain of parents, found in `labelled` by their ID in the file. Otherwise they are the
+    latest of `thread`, with a reply thread's opening and open question.
+    """
     reply = item.reply_to
     recent = thread[-CONTEXT_MESSAGES:]
     if reply is None:

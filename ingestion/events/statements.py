@@ -55,7 +55,7 @@ def build_note_source(text: str, written_at: datetime) -> SourceText:
 
 
 def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRange]:
-    """Return where the calendar notes among `collect_sources` are, so that they can be read later."""
+    """Return the byte range and date of each distinct note in the uploader's calendar, so it can be read later."""
     notes = _list_distinct_notes(document) if is_own_text(document, upload) else []
     return [
         NoteRange(start=note.start, end=note.start + len(note.text.encode()), written_at=_date_note(note, upload))
@@ -102,7 +102,10 @@ def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> Ext
 
 
 def outlasts_event(statement: Statement) -> bool:
-    """Return whether a statement in a calendar note is lasting. Offline, times, prices and errands never are."""
+    """Return whether a statement in a calendar note holds beyond its event.
+
+    All of the LLM's do. Offline, it must be in the first person, and an allergy, diet, access need, taste or `Unread`.
+    """
     is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference | Unread)
     return statement.origin == "llm" or (is_lasting and FIRST_PERSON.search(statement.quote) is not None)
 
@@ -110,7 +113,10 @@ def outlasts_event(statement: Statement) -> bool:
 async def read_offline(
     texts: Sequence[SourceText], author: Author, journal: FileQueries, fold: FoldEntries
 ) -> Extraction:
-    """Return what the texts state, as if the extractor had been given the author's whole profile."""
+    """Extract statements without an LLM, and link those that end something to the author's stored entries.
+
+    Only the entries concerned are read from the journal, and built with `fold`.
+    """
     found = await build_extractor(None).extract([text.replace(ahead_of_history=True) for text in texts], author)
     endings = [extracted.statement for extracted in found.statements if extracted.statement.is_ending]
     known = fold(author, await journal.read_claims(endings)) if endings else ()

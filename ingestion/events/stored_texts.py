@@ -56,20 +56,23 @@ class StoredText:
         return isinstance(stored, ChunkImported) and stored.is_calendar
 
     def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
-        """Return what this text adds to the profile, given what was `found` in it."""
+        """Return the statements `found` in this text, with the person's corrections and their place in the file.
+
+        Of a calendar note, only those that hold beyond its event are kept.
+        """
         if self.is_calendar_note:
             found = [extracted for extracted in found if outlasts_event(extracted.statement)]
         return [self._locate(extracted) for extracted in claims.settle(self.source, found)]
 
     def build_event(self, statement: Statement, upload: UploadContext) -> NewEvent[PreferenceStated]:
-        """Build the event for one of `list_statements`."""
+        """Build the journal event for a statement from `list_statements`. That of a calendar note has no project."""
         assert statement.span is not None
         place = f"{self.sha256}:{statement.origin}:{statement.span.start}"
         upload = upload.replace(project=None) if self.is_calendar_note else upload
         return build_preference_event(upload, statement, statement.span, place, self.revision)
 
     def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
-        """Return the statements, by ID, that come from a part of this text that is still there."""
+        """Return the statements, by ID, whose quote begins in this text and has not been blanked as forgotten."""
         data = self.source.own_text.encode()
         start = self.start + self.source.own_bytes[0]
         quotes = index.list_between(self.sha256, start, start + len(data))

@@ -24,7 +24,10 @@ class ItemVersion(NamedTuple):
 
 
 def get_revision(event: Event) -> Revision | None:
-    """Return the revision with which an event is retracted. Named entities have none: their file still has them."""
+    """Return the item version that an event belongs to and is retracted with, or None if it has none.
+
+    Named entities have none: their file still has them.
+    """
     if isinstance(event, ItemImported | PreferenceStated | AppointmentImported | SessionSummarised):
         return event.revision
     return None
@@ -81,7 +84,7 @@ def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[StoredE
 
 
 def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
-    """Keep one version per item. A file may hold duplicates, or a tweet and its edit."""
+    """Keep the highest-ranked version of each item. A file may hold duplicates, or a tweet and its edit."""
     best: dict[str, ItemVersion] = {}
     for version in versions:
         other = best.get(version.revision.item)

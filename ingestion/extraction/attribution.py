@@ -204,7 +204,10 @@ def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
 
 
 def _is_other_speaker(words: str, author: Author) -> bool:
-    """Return whether the first person in some words is not the author: "Ben told me", unlike "I told Ben"."""
+    """Return whether the first person mentioned is not the author: "Ben told me", unlike "I told Ben".
+
+    False if nobody is mentioned.
+    """
     for word in words.split():
         if word.lower().partition("'")[0] in ("i", "ich") or word.strip("@,:").lower() in author.names:
             return False

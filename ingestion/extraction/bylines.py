@@ -198,7 +198,10 @@ def _classify_word(word: str) -> str:
 
 
 def _read_signature(text: str, person: Author, *, is_english: bool) -> Byline:
-    """Return the name below the last sentence, unless it signs something that the text quotes."""
+    """Return the name below the last sentence. It is empty if there is none, or it signs a quotation.
+
+    In an English text, rare capitalised words count as a name too.
+    """
     tail = text[-_EDGE_CHARS:]
     pasted = [span for span in find_foreign_spans(tail, person) if span[0] > 0 and "\n" in tail[slice(*span)].strip()]
     lines = [line for line in _split_lines(blank_spans(tail, pasted)) if not line.startswith(("PS", "P.S"))]

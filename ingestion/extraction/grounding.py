@@ -149,7 +149,10 @@ class GroundedBatch:
     mixes_files: bool = False
 
     def add_claims(self, claims: Sequence[ValueClaim | Dismissal]) -> None:
-        """Accept the claims of a response. Raises ValueError, which names every wrong one."""
+        """Check the LLM's claims against the texts, and add them to `statements` or `dismissed`.
+
+        Raises ValueError, which names every claim with a missing quote, or an invalid value, date or reference.
+        """
         problems = []
         for claim in claims:
             try:
@@ -197,9 +200,10 @@ class GroundedBatch:
         return None
 
     def _locate_reason(self, words: str, evidence: Segment) -> tuple[str | None, Segment]:
-        """Find a reason in or next to the evidence. Return it, and the evidence with the reason's sentence.
+        """Find the `words` of a reason in or next to a claim's quote. Return them, and the quote widened to them.
 
-        As part of the quote, a reason is hidden, forgotten and erased by whatever does that to its sentence.
+        The reason is None if it stands elsewhere or is somebody else's, and ValueError is raised if no text has it. As
+        part of the quote, it is hidden, forgotten and erased with its sentence.
         """
         parent = evidence.parent
         matches = _find_segments(words, self.segments)
@@ -222,7 +226,10 @@ class GroundedBatch:
         return value
 
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
-        """Build a claim's statement with its dates, scope and audience, and with what it replaces or is ended by."""
+        """Build a claim's statement with its dates, scope and audience, and with what it replaces or is ended by.
+
+        Raises ValueError if it ends before it starts, or refers to an unknown project or entry.
+        """
         source = evidence.parent.source
         more = claim.more
         written = self._find_entry_date(more, source)
@@ -286,7 +293,7 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
 
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
-    """Store the repetition of a known secret as a secret, so that it is not shared with its file."""
+    """Make a statement confidential if it repeats a `known` confidential entry, so it is not shared with its file."""
     secrets = (entry.replace(scope=statement.scope) for entry in known if entry.confidential)
     return statement.inherit_privacy(
         secret for secret in secrets if identify_claim(secret) == identify_claim(statement)
@@ -296,7 +303,8 @@ def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
 def _may_end(successor: Statement, statement: Statement) -> bool:
     """Return whether a known entry, the `successor`, may end a newly read statement.
 
-    An undated hard limit ends only by what was provably written after it. A stand-in ends nothing.
+    It must cover the statement's scope, and a temporary entry ends no lasting one. An undated hard limit ends only by
+    what was provably written after it.
     """
     if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
         return False
@@ -320,7 +328,10 @@ def _end_before(statement: Statement, successor: Statement) -> Statement:
 
 
 def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement:
-    """Record what a statement replaces. Equal dates or two uploads prove no order, so there the LLM's holds."""
+    """Return a statement with the keys of the `replaced` entries as its `supersedes`.
+
+    Equal dates or two uploads prove no order, so there it is dated just after them, as the LLM has judged.
+    """
     unordered = [
         old for old in replaced if old.stated_at == statement.stated_at or not (old.is_dated or statement.is_dated)
     ]

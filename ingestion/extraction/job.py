@@ -160,7 +160,7 @@ def _select_missed_allergies(
 
 
 def _is_listed(allergy: ExtractedStatement) -> bool:
-    """Return whether a statement is an allergy to something that the tables know."""
+    """Return whether a statement is an allergy to something in the built-in word tables."""
     value = allergy.statement.value
     return isinstance(value, Allergy) and find_section(translate_food(value.allergen)) is not None
 

@@ -80,6 +80,7 @@ async def _request(
     messages = compose_prompt(_build_instructions(segments, request), request)
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
+        """Turn the LLM's claims into statements. Raises ValueError if a quote, value or reference is wrong."""
         zone = ZoneInfo(author.timezone)
         projects = [id for id, _ in author.projects]
         batch = GroundedBatch(segments, known, zone, projects, mixes_files=response.files_conflict)
@@ -165,13 +166,14 @@ def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:
 
 
 def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> list[Statement]:
-    """Choose the entries to show, oldest first.
+    """Choose up to `MAX_KNOWN_ENTRIES` entries to show the LLM, oldest first, without any that quote credentials.
 
     From a large profile: standing limits, then entries that share most words with the text, then the newest.
     """
     keywords = {word for segment in segments for word in _KEYWORD.findall(segment.text.casefold())}
 
     def rank(entry: Statement) -> tuple[bool, int, float]:
+        """Rank an entry by being a standing hard limit, then by words shared with the texts, then by recency."""
         is_dated = isinstance(entry.value, Availability) and not entry.value.recurrences
         shared = keywords.intersection(_KEYWORD.findall(entry.describe().casefold()))
         return entry.value.is_hard and not is_dated, len(shared), entry.stated_at.timestamp()
@@ -182,10 +184,17 @@ def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> li
 
 
 def _update_known(known: Sequence[Statement], new: Statement) -> list[Statement]:
-    """Add a statement, and drop what it ends. A temporary or narrower one stands beside the lasting one."""
+    """Return the known entries without those that `new` replaces, and with `new` unless it only ends something.
+
+    A temporary or future statement, or one for fewer occasions, stands beside the lasting one.
+    """
     takes_over = not (new.is_temporary or new.begins_later)
 
     def is_ended(old: Statement) -> bool:
+        """Return whether `new` replaces an entry: it has or supersedes its key, is no older, and covers its scope.
+
+        A temporary, future or weaker statement replaces nothing.
+        """
         if old.key not in (new.key, *new.supersedes) or new.softens(old) or new.yields_to(old):
             return False
         return old.stated_at <= new.stated_at and new.scope.covers(old.scope) and takes_over

@@ -26,32 +26,40 @@ class PrivacyFilter:
         self._text = text
 
     def apply(self, statement: Statement, start: int, end: int) -> Statement:
-        """Mark the statement as private if the characters [start, end) are. An existing mark is never cleared."""
+        """Return the statement made private if its quote, the characters [start, end), touches private text.
+
+        A request for secrecy or a credential also makes it confidential. An existing mark is never cleared.
+        """
         if not overlaps(self._private, start, end):
             return statement
         return statement.make_private(confidential=overlaps(self._confidential_spans, start, end))
 
     @cached_property
     def _private(self) -> list[CharSpan]:
+        """The character ranges with a sensitive topic or a credential, or under a request for secrecy."""
         return find_private_spans(self._text)
 
     @cached_property
     def _confidential_spans(self) -> list[CharSpan]:
+        """The character ranges with a credential, or under a request for secrecy."""
         return find_confidential_spans(self._text)
 
 
 def is_private(text: str) -> bool:
-    """Check whether any part of a text is private."""
+    """Check whether a text asks for secrecy, has credentials, or tells of health, money, beliefs or legal trouble."""
     return bool(find_private_spans(text))
 
 
 def is_private_entry(description: str) -> bool:
-    """Check whether an entry from a form is private. It is about its author although it has no subject."""
+    """Check whether an entry from a form names a health condition, or is otherwise `is_private`.
+
+    It is about its author even without an "I" or "my".
+    """
     return patterns.HEALTH.search(_normalize(description)) is not None or is_private(description)
 
 
 def find_private_spans(text: str) -> list[CharSpan]:
-    """Find the private sentences and sections, as sorted, disjoint character ranges.
+    """Find sensitive topics, credentials and what the author asks to keep secret, as sorted, disjoint character ranges.
 
     A bare request such as "Please don't tell anyone." covers the sentence before it. At the start of a paragraph it
     covers the next sentence and the previous paragraph; at the start of a section, the next paragraph.
@@ -72,7 +80,7 @@ def requests_secrecy(text: str) -> bool:
 def opens_with_secrecy_request(message: str) -> bool:
     """Check whether a message starts with a request that refers to the previous message.
 
-    "Don't tell anyone." does. "Don't tell anyone, but I hate karaoke." has its own subject.
+    "Don't tell anyone." does. "Don't tell anyone, but I hate karaoke." tells its own secret.
     """
     opening = _normalize(message[: 2 * _MAX_REQUEST_CHARS]).strip()
     if not patterns.REQUEST_OPENING.match(opening):
@@ -82,7 +90,10 @@ def opens_with_secrecy_request(message: str) -> bool:
 
 
 def is_amendment(message: str) -> bool:
-    """Check whether a message corrects the previous one, whose confidentiality it then inherits."""
+    """Check whether a message corrects the previous one, with "I meant" or "make that" near its start.
+
+    It then inherits that message's confidentiality.
+    """
     opening = _normalize(message[:_MAX_REQUEST_CHARS])
     return any(marker in opening for marker in ("i meant ", "make that ", "ich meinte "))
 

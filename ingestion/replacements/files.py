@@ -90,7 +90,7 @@ class FileComparison(NamedTuple):
     evidence: str = ""
 
     def select_removed(self, answer: bool | None) -> Set[str]:
-        """Return the IDs that go, given the person's answer, if any."""
+        """Return the journal IDs to retract: `replaceable` for a yes, none for a no, `shown` without an answer."""
         if answer is None:
             return self.shown
         return self.replaceable if answer else frozenset()
@@ -126,7 +126,10 @@ def group_by_file(stored: Sequence[StoredEvent]) -> dict[str, ImportedFile]:
 
 
 def compare_notes(newer: ImportedFile, earlier: ImportedFile) -> FileComparison:
-    """Return what `newer` would take from `earlier`, with a question if it looks like a version of it."""
+    """Compare two text files: all of `earlier` can be replaced, but only if the person confirms it.
+
+    They are asked if `newer` has the same name or repeats most of the text.
+    """
     return FileComparison(earlier.ids, _find_likeness(newer, earlier))
 
 
@@ -231,9 +234,9 @@ class CalendarPair:
         return bool(starts) and min(starts) < appointment.busy.start < max(starts)
 
     def _find_doubtful(self, absent: dict[str, AppointmentImported]) -> set[str]:
-        """Return the IDs of the absent appointments that the newer file may cover, if it states no period.
+        """Return the IDs of the `absent` appointments, not yet past, that may be deleted or merely not exported.
 
-        An invitation speaks only for its own series.
+        There are none if the newer file states its period. An invitation speaks only for its own series.
         """
         if self._new.states_period:
             return set()
@@ -255,7 +258,10 @@ class CalendarPair:
         return period is not None and period[0] < appointment.busy.end and appointment.busy.start < period[1]
 
     def _is_later(self, new: datetime | None = None, old: datetime | None = None) -> bool | None:
-        """Return whether the `new` stamp is after the `old`, or None if unknown. They default to those of the files."""
+        """Return whether the `new` time of change is after the `old`, or None if one is unknown or they are equal.
+
+        They default to those of the files. Two fetches of one calendar go by the files' times, then by import order.
+        """
         if self._are_one_source and self._new.stamp == self._old.stamp:
             return self._newer.came_after(self._earlier)
         if self._are_one_source:
@@ -334,7 +340,8 @@ class CalendarPair:
     def _add_text(self, removed: set[str]) -> set[str]:
         """Return the IDs of the `removed` appointments, and of the earlier file's events that go with them.
 
-        The whole file goes once it has nothing else to tell. Until then, the text that names what is gone does.
+        Those are all of its events if it has no upcoming appointment of its own left, and else the chunks that name one
+        of the removed.
         """
         earlier = self._earlier
         remaining = earlier.appointments.keys() - self._newer.appointments.keys() - removed - self._past

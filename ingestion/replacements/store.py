@@ -64,7 +64,7 @@ class FileHistory:
         self.add_rulings([])
 
     def add_rulings(self, stored: Sequence[StoredEvent]) -> None:
-        """Take in all links of some files, or all retractions and corrections of some events."""
+        """Add journaled links, retractions and corrections, and recompute `answers`, `edits`, `hidden` and `gone`."""
         self._rulings |= {ruling.version: ruling for ruling in stored}
         rulings = [self._rulings[version] for version in sorted(self._rulings)]
         linked = {(link.sha256, link.earlier): link.replaces for link in select_events(rulings, FilesLinked)}
@@ -92,7 +92,7 @@ class FileHistory:
         self.gone = collect_retracted_ids(others)
 
     def add_files(self, stored: Sequence[StoredEvent]) -> None:
-        """Take in all events of some files."""
+        """Group journal events by their file, and add those files to `files`. Each file's events must be complete."""
         self.files |= group_by_file(stored)
 
     def find_replacer(self, sha256: str) -> str | None:
@@ -117,7 +117,7 @@ class FileHistory:
         return [newer for (newer, earlier), answer in self.answers.items() if earlier == sha256 and answer is False]
 
     def compare(self, newer: str, earlier: str) -> FileComparison:
-        """Compare two files, given by SHA-256."""
+        """Return what the `newer` file replaces in the `earlier`, and what to ask. Both are given by SHA-256."""
         new = self.files[newer]
         old = self.files[earlier]
         if not new.calendar:
@@ -208,7 +208,7 @@ class ReplacementStore:
         await self._transact(newer, lambda update: update.answer(earlier, replaces=replaces), transaction_id)
 
     async def load(self, files: Set[str]) -> tuple[FileHistory, Edits]:
-        """Return the history of some files' relatives, and the messages and fields that those files edit."""
+        """Load the history of the files linked to these (by SHA-256), and the old versions of the items they edit."""
         query = FileQueries(self.journal.query_events, self.person)
         history = FileHistory(files, self.zone)
         history.add_rulings(await query.read_links(files))
@@ -222,6 +222,7 @@ class ReplacementStore:
         """Apply `change` to a file while the person's stream is locked, and journal and return its events."""
 
         async def decide(run: EventQuery) -> list[NewEvent]:
+            """Load the file's links, apply `change`, and return the events that it has collected."""
             query = FileQueries(run, self.person)
             history = FileHistory({sha256}, self.zone)
             history.add_rulings(await query.read_links({sha256}))
@@ -262,7 +263,10 @@ class _FileUpdate:
         await self._settle({sha256})
 
     async def answer(self, earlier: str, *, replaces: bool) -> None:
-        """Record whether this file `replaces` an earlier one, and retract or restore accordingly."""
+        """Record whether this file `replaces` an earlier one, and retract or restore accordingly.
+
+        Raises `RequestError` if either is not imported, or they are not two calendars or two notes.
+        """
         history = self.history
         newer = self.sha256
 
@@ -304,7 +308,10 @@ class _FileUpdate:
             self._append(FilesLinked(sha256=newer, earlier=earlier, replaces=replaces))
 
     async def _settle(self, reviewed: Set[str]) -> None:
-        """Retract what no current file holds any more, and restore what one holds again."""
+        """Collect the events that retract what no current file holds, and restore what one holds again.
+
+        Copies in projects follow. The `reviewed` files are judged again even if they have been replaced.
+        """
         history = self.history
         replaced = history.files.keys() & {earlier for (_, earlier), answer in history.answers.items() if answer}
         if items := {item for sha256 in replaced for item in history.files[sha256].document.event.items}:
@@ -329,7 +336,10 @@ class _FileUpdate:
             self._append(event.replace(ids=[id]) if replaces else event.replace(restores=[id]))
 
     async def _notify_projects(self, cause: str, events: Iterable[StoredEvent], hidden: Set[str]) -> None:
-        """Take the shared copies of those `events` that are `hidden` out of their projects, and restore the others'."""
+        """Collect the events that withdraw the projects' copies of the `hidden` texts, and restore the other texts'.
+
+        `hidden` holds journal IDs, and `cause` is the SHA-256 of the replacing file.
+        """
         texts = select(events, ChunkImported, ItemImported)
         keys = {str(text.id): build_passage_key(self.person, text.event) for text in texts}
         shown = {key for id, key in keys.items() if id not in hidden}
@@ -361,7 +371,7 @@ async def _load_files(query: FileQueries, history: FileHistory, files: set[str])
 
 
 async def _read_edited_items(query: FileQueries, history: FileHistory) -> list[StoredEvent]:
-    """Return the events of the items that the reviewed files edit, and add their rulings to the history."""
+    """Return the events of the items in `history.edits`, and add their retractions and corrections to the history."""
     if items := await query.read_items({edit.item for edit in history.edits if edit.item}):
         history.add_rulings(await query.read_rulings(items))
     return items

@@ -65,7 +65,10 @@ def is_field_name(label: str) -> bool:
 
 
 def is_conversational(text: str) -> bool:
-    """Check whether a text reads like a chat message and not like the value of a field."""
+    """Check whether a text reads like a chat message and not like the value of a field.
+
+    It does with over three words, a "?", "!" or emoji, the first person, or a word such as "thanks".
+    """
     is_expressive = any(char in "?!" or char >= "\u2600" for char in text)
     return (
         len(text.split()) > 3 or is_expressive or bool(FIRST_PERSON.search(text) or _CHAT_WORDS & {*split_words(text)})
@@ -195,7 +198,7 @@ LEADING_STAMP = re.compile(rf"{_GAP}{_STAMP}")
 
 
 def find_labels(text: str) -> list[SpeakerLabel]:
-    """Find the label of every line that has one, in order."""
+    """Find what may name a speaker at the start of each line, such as "Ana:" or "[10:01] Ana", in order."""
     labels: list[SpeakerLabel] = []
     for line in _LINE.finditer(text):
         is_taken = labels and line.start() < labels[-1].end  # A header can have two lines.
@@ -211,7 +214,7 @@ def find_labels(text: str) -> list[SpeakerLabel]:
 
 
 def read_label(text: str, start: int = 0) -> SpeakerLabel | None:
-    """Read the label of the line that begins at character `start`, if it has one."""
+    """Read a possible speaker's label, such as "Ana:", from the line at character `start`. None if it has none."""
     bullet = _LIST_MARK.match(text, start)
     may_have_time = _NUMBERS.search(text, start, start + _MAX_LABEL_CHARS)
 

@@ -70,7 +70,7 @@ class TextTurn(NamedTuple):
 
 
 def find_turns(text: str, own_names: Sequence[str] = ()) -> list[TextTurn]:
-    """Split a text into turns, which cover everything but its labels, if people talk to each other anywhere in it.
+    """Split a conversation into turns, which cover all but the speakers' labels. Empty if the text has no dialogue.
 
     Args:
         own_names: The uploader's names, which are known to be a person's in any language.
@@ -106,7 +106,10 @@ def _select_speakers(text: str, labels: Sequence[SpeakerLabel]) -> list[SpeakerL
 
 
 def _select_peers(text: str, labels: Sequence[SpeakerLabel], own_names: Sequence[str]) -> list[SpeakerLabel]:
-    """Select the labels that are written like one under which the uploader speaks. Nobody labels their own notes."""
+    """Select the labels in the style of one with the uploader's name, if others say "I" under that style too.
+
+    They are speakers, since nobody labels their own notes. The result is empty if there is no such style.
+    """
     known = {form.casefold() for name in own_names for form in (name, name.partition(" ")[0])}
     openings = _read_openings(text, labels)
     by_style: defaultdict[tuple[Layout, str], list[SpeakerLabel]] = defaultdict(list)
@@ -154,7 +157,10 @@ class _Boundaries:
         self._names = {label.name.casefold() for label in speakers}
 
     def find(self, speaker: SpeakerLabel, limit: int) -> Iterator[int]:
-        """Yield the boundaries between a label and character `limit`, in no order."""
+        """Yield the offsets before `limit` at which a speaker's turn may end, in no order.
+
+        These are a heading, the end of a paragraph, and a line or name that may be somebody else's.
+        """
         text = self._text
         for line in _LINE_START.finditer(text, speaker.end, limit):
             if self._interrupts(speaker, line.end()):
@@ -214,6 +220,7 @@ class _Boundaries:
         return is_written_like_name(label.name) and not (speaker.stamp and label.name.islower())
 
     def _measure_indent(self, start: int) -> int:
+        """Count the whitespace characters from the offset `start` on."""
         head = self._text[start : start + _SAMPLE_CHARS]
         return len(head) - len(head.lstrip())
 
@@ -228,6 +235,7 @@ def _is_person(name: str) -> bool:
 
 
 def _is_initials(name: str) -> bool:
+    """Return whether a name is two characters in upper case, such as "AS"."""
     return len(name) == 2 and name.isupper()
 
 
@@ -327,7 +335,10 @@ def _is_dialogue(labels: Sequence[SpeakerLabel], openings: dict[int, str]) -> bo
 
 
 def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> bool:
-    """Return whether labels are speakers, in a layout that lists and headings have too."""
+    """Return whether labels are speakers, in a layout that lists and headings have too.
+
+    They must take turns and seem to be people, and their lines must read like speech.
+    """
     if not evidence.take_turns:
         return False
     if len(labels) >= _MANY_TURNS and evidence.is_prose and (evidence.are_people or evidence.is_addressed):
@@ -362,7 +373,10 @@ def _take_turns(names: Sequence[str]) -> bool:
 
 
 def has_narrator(text: str, turns: Sequence[TextTurn]) -> bool:
-    """Return whether the turns are only quoted: they are few, or more is told in the first person around them."""
+    """Return whether a text only quotes its dialogue, and is not a transcript.
+
+    That is so if the turns are under a tenth of it, or are few and shorter than the first-person text around them.
+    """
     spoken = sum(turn.end - turn.label.start for turn in turns if turn.label)
     around = [line for turn in turns if not turn.label for line in text[turn.start : turn.end].splitlines()]
     narrated = sum(len(line) for line in around if FIRST_PERSON.search(line))
@@ -371,7 +385,10 @@ def has_narrator(text: str, turns: Sequence[TextTurn]) -> bool:
 
 
 def has_unknown_speakers(text: str, own_names: Sequence[str]) -> bool:
-    """Return whether a text in which no turns were found still shows that others wrote parts of it."""
+    """Return whether a text in which no turns were found still shows that others wrote parts of it.
+
+    The signs are caption timings, message headers, timed log lines, or several names set off in the same way.
+    """
     sample = text[:_UNKNOWN_SAMPLE_CHARS].strip()
     lines = [line.strip() for line in _LINE_BREAK.split(sample) if line.strip()]
     has_cues = _CUE.search(sample) is not None  # Captions without names may be those of a meeting.
@@ -409,7 +426,10 @@ def _may_be_full_name(name: str) -> bool:
 
 
 def _has_framed_names(lines: list[str]) -> bool:
-    """Return whether several people are named between the same signs, about as often as somebody says "I"."""
+    """Return whether lines look like a chat in an unknown layout.
+
+    They do if several people's names often stand between the same punctuation, next to lines in the first person.
+    """
     frames: defaultdict[tuple[str, str], dict[int, str]] = defaultdict(dict)
     for number, line in enumerate(lines):
         for match in _SET_OFF_WORDS.finditer(re.sub(r"\d", "0", line)):

@@ -84,7 +84,7 @@ def build_author(person: Person) -> Author:
 
 
 async def _load_document(stores: IngestionStores, job: FileJob) -> ParsedDocument:
-    """Read the stored original, check its hash, and parse it in a thread."""
+    """Read the stored original and parse it in a thread. Raises `IngestionError` if its hash does not match."""
     person = await stores.registry.get_person(job.person)
     data = await stores.originals.read(job.sha256)
     if hashlib.sha256(data).hexdigest() != job.sha256:
@@ -95,7 +95,7 @@ async def _load_document(stores: IngestionStores, job: FileJob) -> ParsedDocumen
 
 
 async def _reject_if_offsets_moved(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:
-    """Reject a repeated file if a newer parser would move the text that its journaled chunks refer to.
+    """Raise `RejectedInputError` if a file was imported before and now parses differently, which would move its quotes.
 
     Lengths are compared, because erasure blanks text in place.
     Calendars are exempt, because their text changes with the upload date.

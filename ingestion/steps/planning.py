@@ -72,7 +72,10 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
 async def _split_known_and_new(
     stores: IngestionStores, file: ParsedFile, progress: ProgressReporter
 ) -> tuple[list[Item], list[Item]]:
-    """Return the items that the journal holds already, and the new or changed ones."""
+    """Return the items that the journal holds already, and the new or changed ones.
+
+    Their stored events are also noted in `progress` and `file.items`.
+    """
     known: list[Item] = []
     new: list[Item] = []
     for batch in batched(file.document.items, _ITEMS_PER_LOOKUP):

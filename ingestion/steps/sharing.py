@@ -60,7 +60,7 @@ class ProjectSharer:
         await self.share(_select_shareable(versions, stored, unread))
 
     async def _postpone_unread(self, stored: Sequence[StoredEvent]) -> set[str]:
-        """Return the IDs of the texts that are still unread, and see to it that they are shared later.
+        """Return the IDs of the texts that still await extraction, and see to it that they are shared later.
 
         The queue shares a text only for the upload that brought it. If that was another, this file is imported again.
         """

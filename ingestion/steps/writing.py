@@ -89,7 +89,10 @@ class FileWriter:
         return select_events(stored, DocumentImported)[0]
 
     async def append_chunks(self, document: DocumentImported) -> None:
-        """Journal a continuous text. The stored `document` tells what is private in it, and whether it was read."""
+        """Journal the chunks of a continuous text, queue the uploader's own for extraction, and share what is public.
+
+        The stored `document` tells which quotes are private, and whether sharing must wait for extraction.
+        """
         is_own = bool(self._plan.document_texts)
         is_calendar = self._file.document.calendar is not None
         is_queued = is_own and (document.deferred or not is_calendar)
@@ -144,7 +147,10 @@ class FileWriter:
     def _prepare_chunk(
         self, chunk: NewEvent[ChunkImported], document: DocumentImported, *, is_held_back: bool
     ) -> NewEvent[ChunkImported]:
-        """Return a chunk as it is journaled: with forgotten sentences blanked, and private quotes marked."""
+        """Return a chunk as it is journaled: with forgotten sentences blanked, and private quotes marked.
+
+        One that `is_held_back` is marked to be shared only after extraction.
+        """
         chunk = self._claims.blank_event(chunk)
         chunk = mark_private(chunk, document.private_quotes)
         return chunk.replace(event=chunk.event.replace(deferred=is_held_back))
@@ -157,10 +163,12 @@ class FileWriter:
         known: list[StoredEvent] = []
 
         async def note_known(query: EventQuery) -> Sequence[NewEvent]:
+            """Put the chunks that the journal already holds into `known`, and return all chunks for appending."""
             known[:] = await FileQueries(query, person).read_keys([chunk.key for chunk in chunks])
             return chunks
 
         async def queue_new(connection: Connection, events: Sequence[StoredEvent]) -> None:
+            """Track the appended events and, if the text `is_queued`, add its new chunks to the text queue."""
             self._progress.track(events)
             if is_queued:
                 new = [chunk for chunk in select(events, ChunkImported) if chunk not in known]

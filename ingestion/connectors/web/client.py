@@ -137,7 +137,10 @@ class WebClient:
 
 
 async def _read_body(chunks: AsyncIterator[bytes], encoding: str, limit: int) -> tuple[bytes, bool]:
-    """Decompress at most `limit` bytes, and report whether there were more."""
+    """Return at most `limit` decompressed bytes of a body, and whether there were more.
+
+    Raises `ValueError` for a compression other than gzip, or a truncated gzip stream.
+    """
     if encoding.strip().lower() not in ("", "identity", "gzip", "x-gzip"):
         raise ValueError("unexpected content encoding")
 

@@ -140,7 +140,11 @@ class Crawler:
         self._files: list[FetchedFile] = []
 
     async def fetch_batch(self) -> FetchResult:
-        """Crawl until the site, batch size or time runs out, and return the new and changed pages."""
+        """Crawl until the site, batch size or time runs out, and return the new and changed pages.
+
+        Raises `RejectedInputError` if the start page is unusable or no page has text, and a retryable `IngestionError`
+        if the site is unavailable.
+        """
         state = self._state
         before = self._state.visited
         while state.queue and state.visited < self._limits.pages:
@@ -214,7 +218,10 @@ class Crawler:
                 self._state.add(address, 1)
 
     async def _fetch_page(self, queued: QueuedPage) -> tuple[WebResponse, PageLinks] | None:
-        """Fetch a page through up to five redirects or refreshes; None if it is disallowed, broken or already seen."""
+        """Fetch a page through up to five redirects or refreshes, and return it with its links.
+
+        Return None if it is disallowed, unreachable or leads to a page already seen. Failures of the start page raise.
+        """
         address = queued.address
         for _ in range(_MAX_REDIRECTS + 1):
             if not await self._allow_request(address, queued):
@@ -253,7 +260,10 @@ class Crawler:
         )
 
     async def _check_site(self) -> None:
-        """Probe the start page after a failure, so that an outage does not skip all remaining pages."""
+        """Request the start page, and raise `_SiteUnavailableError` if it does not answer.
+
+        This follows another page's failure, so that an outage does not skip all remaining pages.
+        """
         try:
             if await self._allow_extra_request(self._start):
                 await self._request(self._start)
@@ -265,7 +275,11 @@ class Crawler:
         return await self._allow_request(address, QueuedPage(address, 1))
 
     async def _allow_request(self, address: WebAddress, queued: QueuedPage) -> bool:
-        """Return whether robots.txt allows a request, after waiting for the crawl delay."""
+        """Return whether robots.txt allows a request. If so, wait for the crawl delay, and if not, forget the page.
+
+        Raises `RejectedInputError` if the start page is disallowed or the delay is too long, and `IngestionError` if
+        the site's robots.txt is unavailable.
+        """
         try:
             rules = await self._robots.get_rules(address)
         except (IngestionError, RejectedInputError) as error:
@@ -293,14 +307,17 @@ class Crawler:
         return True
 
     async def _request(self, address: WebAddress) -> WebResponse:
-        """Request a page, conditionally if an earlier crawl has saved its validators."""
+        """Request a page with any ETag and date from an earlier crawl, so that an unchanged one gives 304."""
         entry = self._state.known.get(str(address), {})
         names = {"etag": "If-None-Match", "modified": "If-Modified-Since"}
         conditions = {names[field]: entry[field] for field in names if field in entry}
         return await self._client.get(address, HTML_TYPES, self._limits.page_bytes, conditions)
 
     def _is_page(self, page: WebResponse, queued: QueuedPage) -> bool:
-        """Return whether a response is usable HTML, forgetting pages that no longer exist."""
+        """Return whether a response is usable HTML or "not modified", forgetting pages that no longer exist.
+
+        A rate limit raises `_SiteUnavailableError`, and an unusable start page raises its own error.
+        """
         address = str(page.address)
         status = page.status
         if status == 304 or (status == 200 and page.media_type in HTML_TYPES and not page.too_large):
@@ -343,6 +360,7 @@ class Crawler:
             self._files.append(file)
 
     def _is_same_site(self, address: WebAddress) -> bool:
+        """Return whether an address has the start page's host, ignoring "www.", and an allowed port."""
         return address.site == self._start.site and address.port in self._ports
 
     def _is_crawlable(self, address: WebAddress) -> bool:

@@ -127,6 +127,7 @@ class _LinkCollector:
                 self.result.rules |= _parse_directives(part)
 
     def close(self) -> PageLinks:
+        """Return the collected links and directives. lxml calls this at the end of the page."""
         return self.result
 
     def _add_link(self, attributes: Mapping[str, str]) -> None:
@@ -142,4 +143,5 @@ class _LinkCollector:
 
 
 def _parse_directives(text: str) -> set[str]:
+    """Split robots directives such as "noindex, nofollow" into lower-case words."""
     return {word.strip() for word in text.lower().split(",")}

@@ -87,7 +87,10 @@ class RobotsCache:
         return page.body.decode("utf-8-sig", "replace").replace("\x00", "")
 
     async def _follow_redirects(self, address: WebAddress) -> WebResponse | None:
-        """Fetch through up to five redirects; None if they leave the site."""
+        """Fetch a robots.txt through up to five redirects, or return None if they leave the site.
+
+        Raises a retryable `IngestionError` if the server does not answer.
+        """
         page = None
         for _ in range(_MAX_REDIRECTS + 1):
             try:

@@ -125,7 +125,7 @@ class Clause:
         return any(token.word in wanted for token in self.tokens)
 
     def prepend(self, prefix: str) -> "Clause":
-        """Restore words that the writer left out, such as the subject."""
+        """Return the clause with `prefix` in front, to restore words that the writer left out, such as "i am"."""
         start = self.tokens[0].start
         return Clause(self.sentence, (*(ClauseToken(word, start, start) for word in prefix.split()), *self.tokens))
 
@@ -152,7 +152,7 @@ def tokenize(sentence: str) -> tuple[ClauseToken, ...]:
 
 
 def _match_phrase(words: tuple[str, ...]) -> str | None:
-    """Return the longest fixed phrase with which the words begin."""
+    """Return the longest fixed phrase, such as "no longer", with which the words begin, or None."""
     if words[:2] not in _PHRASE_OPENINGS:
         return None
     openings = (" ".join(words[:size]) for size in range(len(words), 1, -1))
@@ -249,6 +249,7 @@ def _trim(run: Sequence[ClauseToken]) -> tuple[ClauseToken, ...]:
     """Strip punctuation from both ends of a clause, and openers and adverbs such as "well" from its start."""
 
     def is_mark(token: ClauseToken) -> bool:
+        """Return whether a token is punctuation to strip. "?", ")" and currency signs are not."""
         return len(token.word) == 1 and not token.word.isalnum() and token.word not in "?)€£$"
 
     tokens = list(dropwhile(is_mark, run[::-1]))[::-1]
@@ -259,7 +260,10 @@ def _trim(run: Sequence[ClauseToken]) -> tuple[ClauseToken, ...]:
 
 
 def _split_list(text: str) -> tuple[list[list[ClauseToken]], list[str]]:
-    """Return the runs of tokens, and the separator after each but the last. ", and" is one separator."""
+    """Split a list at commas, "and", "or" and the like. Return each item's tokens, and the separators between.
+
+    ", and" is one separator.
+    """
     runs: list[list[ClauseToken]] = [[]]
     separators: list[str] = []
     for token in tokenize(text):

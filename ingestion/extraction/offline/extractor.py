@@ -44,7 +44,7 @@ class OfflineExtractor:
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
-        """Run `extract_sync` in a worker thread."""
+        """Find what the author states about themselves, without an LLM, by `extract_sync` in a worker thread."""
         return await asyncio.to_thread(self.extract_sync, texts, author, known)
 
     def extract_sync(
@@ -69,7 +69,10 @@ def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[Ex
 
 
 def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
-    """Read the field of a form, or a sentence in English or another language. Any other label may qualify it."""
+    """Return what a form field or a sentence states, or nothing unless all of it is understood.
+
+    English text after an unknown label is not read, because the label may qualify it.
+    """
     if findings := read_field(segment.label or segment.heading, segment.text, context):
         return findings
     if segment.label:
@@ -109,7 +112,10 @@ def _extract(
 def _read_text(
     source: SourceText, author: Author, read: _SegmentReader, cautions: set[Caution]
 ) -> Iterator[tuple[int, int, Statement]]:
-    """Yield each statement with the characters [start, end) of its quote."""
+    """Yield (start, end, statement), in characters, for what `read` finds and for unread sentences about limits.
+
+    `cautions` gets `unknown_date` if an undated text has a relative date.
+    """
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
     unread = UnreadFinder(source)
     for segment in split_segments(source, author):
@@ -142,7 +148,7 @@ def _read_text(
 
 
 def _restate_third_person(sentence: str, author: Author) -> str | None:
-    """Turn "Ana loves jazz" into "I love jazz" if Ana is the author."""
+    """Turn "Ana loves jazz" into "I love jazz" if Ana is the author. None for any other kind of sentence."""
     for name in sorted(author.names, key=len, reverse=True):
         if sentence.lower().startswith(f"{name} ") and sentence[0].isupper():
             verb, _, rest = sentence[len(name) + 1 :].partition(" ")
@@ -151,10 +157,7 @@ def _restate_third_person(sentence: str, author: Author) -> str | None:
 
 
 def _list_replaced(finding: Finding) -> tuple[str, ...]:
-    """Return the keys of the entries that a finding replaces.
-
-    Giving up a food for good ends an earlier taste for it.
-    """
+    """Return the keys of the tastes for the foods that a lasting diet excludes. Other findings replace nothing."""
     if not isinstance(finding.value, Diet) or finding.until or finding.denied:
         return ()
     return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)

@@ -63,7 +63,7 @@ def read_other_languages(sentence: str, context: ExtractionContext, *, whole: bo
 def _read_clauses(
     lexicon: Lexicon, tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext
 ) -> list[list[Finding]]:
-    """Return what each clause states. A question and the past state nothing."""
+    """Return the allergies and diets in each clause of a non-English sentence. Questions and the past give none."""
     plain = fold_text(sentence)
     if any(phrase in plain for phrase in lexicon.once) and not any(phrase in plain for phrase in lexicon.still):
         return []
@@ -79,7 +79,10 @@ def _read_clauses(
 def _read_clause(
     tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext, *, has_exception: bool
 ) -> Iterator[Finding]:
-    """Yield the allergies and diets that a non-English clause states or denies about its author."""
+    """Yield the allergies and diets that a non-English clause states or denies about its author.
+
+    If the sentence `has_exception` ("not nuts, just eggs"), a denied allergy is too unclear to yield.
+    """
     roles = "".join(token.role for token in tokens)
     is_own = ME in roles or any(token.own for token in tokens)
     if OTHERS in roles.partition(ME)[0] or (MY + UNKNOWN in roles and not is_own):

@@ -18,7 +18,7 @@ _MAX_HEADING_WORDS = 6
 
 
 def find_unclear_start(source: SourceText, author: Author) -> int:
-    """Return the character offset from which a prompt may be pasted, or its length if there is no such sign.
+    """Return the character from which a message to a twin or AI may be somebody else's pasted text, or its length.
 
     The signs are prose below a request, prose beside a request that names another person, and their signature.
     """

@@ -81,7 +81,7 @@ def _read_access(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read "hotel budget is €90"."""
+    """Read "hotel budget is €90" as a budget for that purpose. Nothing if the purpose is not a known one."""
     purpose, _, amount = text.partition(" budget is ")
     if not (find_categories(purpose) or find_section(purpose)):  # "My new budget"
         return []
@@ -89,7 +89,10 @@ def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Find
 
 
 def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
-    """Read a claim as an opinion, if it has a subject of its own and does not ask for secrecy."""
+    """Read a claim as an opinion that the author holds (`agreement` 1) or rejects (-1).
+
+    The result is empty if it is very short or long, starts with a word such as "it" or "my", or asks for secrecy.
+    """
     parts = [word.partition("'")[0] for word in split_words(text)]
     non_subjects = (PRONOUNS | AUXILIARIES | PREPOSITIONS | {"my", "your", "maybe", "if"}) - {"we", "there"}
     is_claim = len(parts) >= 3 and parts[0] not in non_subjects and len(text) <= MAX_PHRASE_CHARS
@@ -224,7 +227,7 @@ def read_sentence(sentence: str, context: ExtractionContext) -> list[Finding]:
 
 
 def split_reason(sentence: str) -> tuple[str, str]:
-    """Split a sentence into what it states and the reason that follows, which may be empty."""
+    """Split a sentence at "because" or "so that" into statement and reason. A question has no reason ("")."""
     statement, *reason = _REASON.split(sentence, maxsplit=1)
     return (sentence, "") if sentence.endswith("?") else (statement, "".join(reason))
 
@@ -242,13 +245,13 @@ def read_stated_allergies(sentence: str, context: ExtractionContext) -> list[Fin
 
 
 def is_lead_in(text: str) -> bool:
-    """Check whether words before a statement leave it as it is: "Please note", "Between us"."""
+    """Check whether words only introduce a statement or ask for secrecy: "Please note", "Between us"."""
     clauses = split_clauses(text)
     return all(_ASSERTING_PREFIX.fullmatch(clause.normalized) for clause in clauses) or requests_secrecy(text)
 
 
 def _read_next_clause(clause: Clause, earlier: Sequence[Finding], context: ExtractionContext) -> list[Finding]:
-    """Read a clause, which may leave out what the clauses with the `earlier` findings have said."""
+    """Return what a clause states, with any scope, filling in omitted words from the sentence's `earlier` findings."""
     if earlier:
         clause = _complete_ellipsis(clause, [finding.value for finding in earlier])
     findings = _read_variants(clause, context)
@@ -266,7 +269,7 @@ def _read_variants(clause: Clause, context: ExtractionContext) -> list[Finding]:
 
 
 def _read_clause(clause: Clause, context: ExtractionContext) -> list[Finding]:
-    """Look a clause up in the table, and return what the first row that understands it finds."""
+    """Return what a clause states, by the first pattern of `_TABLE` that fits. Questions and hedges give nothing."""
     if clause.has("?", "maybe", "perhaps", "probably"):
         return []
 
@@ -292,7 +295,10 @@ def _take_object(clause: Clause, match: re.Match[str]) -> tuple[str, bool]:
 
 
 def _list_variants(clause: Clause, context: ExtractionContext) -> Iterator[Clause]:
-    """Yield the clause, and then a rearrangement of it that starts with "I"."""
+    """Yield the clause and, if possible, a form that starts with "I".
+
+    That drops a lead-in such as "Please note", moves an opening time to the end, or reads "we can't" as "I can't".
+    """
     yield clause
 
     words = [token.word for token in clause.tokens]

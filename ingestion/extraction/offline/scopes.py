@@ -23,7 +23,10 @@ _MAX_CLAUSE_TOKENS = 25
 def read_scoped_limits(
     clause: Clause, context: ExtractionContext, read: Callable[[Clause], list[Finding]]
 ) -> list[Finding]:
-    """Return the limits that `read` finds in a clause without one of its phrases, if that phrase is a scope."""
+    """Read limits on time, money or work that name where they hold, as in "€20 for lunch" or "on this project".
+
+    `read` gets the clause without that phrase. The result is empty if there is no such phrase or limit.
+    """
     for preposition, name, rest in _list_phrases(clause):
         limits = read(rest)
         if not limits or not all(isinstance(limit.value, Availability | Capacity | PriceLimit) for limit in limits):

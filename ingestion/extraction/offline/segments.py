@@ -43,7 +43,7 @@ _MAX_LABEL_CHARS = 80
 
 
 def _read_restriction(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read "vegan", "nut allergy" or "no pork"."""
+    """Read a short answer on a form as a diet, allergy or access need: "vegan", "nut allergy" or "no pork"."""
     return (
         read_conditions(text, context)
         or read_sentence(f"I have {text}" if text.endswith("allergy") else f"I am {text}", context)
@@ -153,6 +153,7 @@ def _names_another(label: str, author: Author) -> bool:
 
 
 def _split_cells(row: str) -> list[str]:
+    """Split a Markdown table row into its trimmed cells. A very long row is cut off."""
     return [cell.strip() for cell in row[:_MAX_SENTENCE_CHARS].strip("|").split("|")]
 
 

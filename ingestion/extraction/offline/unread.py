@@ -33,7 +33,11 @@ class UnreadFinder:
         self._before: list[LayoutSegment] = []
 
     def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
-        """Take the next segment with its findings. If it is unread, return its quote's start and its value."""
+        """Check whether the next segment may state an allergy, diet or access need that its `findings` lack.
+
+        If so, return the character at which to start quoting, and an `Unread` value. Otherwise return None; a segment
+        without findings is remembered as context for the next.
+        """
         before = self._before if self._continues(segment) else []
         self._before = []
         if findings:  # Only its reason may be left.
@@ -86,7 +90,7 @@ def _may_state_limit(segment: LayoutSegment, previous: str) -> bool:
 
 
 def _mentions_limit(text: str) -> bool:
-    """Check for a word of the tables for an allergy, a diet or an access need, or for "not eat"."""
+    """Check whether a text has a word for an allergy, a diet or an access need, or a negated "eat" or "drink"."""
     words = " ".join(split_words(text))
     if not words:
         return False

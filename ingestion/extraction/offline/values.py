@@ -136,6 +136,7 @@ def deny(reader: Reader) -> Reader:
     """Wrap a reader so that its values are denied, apart from exceptions ("not cats, only peanuts")."""
 
     def read(text: str, context: ExtractionContext) -> list[Finding]:
+        """Mark what `reader` finds as denied, but keep as stated what follows a word such as "only" or "except"."""
         denied, *exceptions = _EXCEPTION.split(text, maxsplit=1)
         endings = [Finding(found.value, denied=True) for found in reader(denied, context)]
         return join_readings([endings, *(reader(exception, context) for exception in exceptions)])
@@ -160,12 +161,12 @@ def read_excluded_foods(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def read_known_foods(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read foods that are never eaten, where only the tables show that they are foods: "I can't have milk"."""
+    """Read foods that are never eaten, or nothing unless all are known as foods: "I can't have milk"."""
     return read_excluded_foods(text, context) if all(map(_is_food, split_items(text))) else []
 
 
 def read_eaten_foods(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read foods that are eaten, which ends conflicting diets, or "anything except" some."""
+    """Read "(I eat) meat" as denying the diets that exclude it, and "anything except pork" as excluding pork."""
     eaten, *exceptions = _EXCEPTION.split(text, maxsplit=1)
     if exceptions:
         return read_excluded_foods(exceptions[0], context) if eaten in ("anything", "everything") else []
@@ -190,14 +191,20 @@ def read_conditions(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def read_limits(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read times, or things of the tables, that somebody rules out without saying what kind of thing they are."""
+    """Read what somebody rules out, as after "I can't do": times, foods, stairs or other known things.
+
+    The result is empty if any item is unknown.
+    """
     if context.is_time(text):
         return read_times("unavailable", text, context)
     return join_readings([_read_limit(item, context) for item in split_items(text)])
 
 
 def read_times(state: TimeState, text: str, context: ExtractionContext) -> list[Finding]:
-    """Read dates, weekdays and hours as availability in the given `state`."""
+    """Read dates, weekdays and hours as availability in the given `state`. Any other text gives nothing.
+
+    Being free or busy on "Friday" means the coming one, unless the text is a form or speaks of a habit.
+    """
     if not context.is_time(text):
         return []
 
@@ -224,7 +231,7 @@ def read_budget(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def read_capacity(text: str, _: ExtractionContext) -> list[Finding]:
-    """Read "four hours a week" or "at most two tasks"."""
+    """Read a limit on workload, such as "four hours a week" or "at most two tasks". Any other text gives nothing."""
     match = _WORKLOAD.fullmatch(digitise_numbers(_AT_MOST.sub("", text.lower()), minimum=1))
     if match is None:
         return []
@@ -254,7 +261,7 @@ def read_preferences(score: float, text: str, context: ExtractionContext, over: 
 
 
 def read_comparison(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read "tea to coffee", or just "tea"."""
+    """Read "(I prefer) tea to coffee", or just "tea", as a liking for the first thing, over the second if given."""
     separators = (" rather than ", " more than ", " better than ", " than ", " over ", " instead of ", " to ")
     better, _, worse = text.partition(next((separator for separator in separators if separator in text), " to "))
     others = split_items(worse)
@@ -276,7 +283,10 @@ def _is_habitual(text: str) -> bool:
 
 
 def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurrence:
-    """Limit a bare weekday to the coming week, and bare hours to today. What reads as a rule stays unlimited."""
+    """Limit a bare weekday to the coming week, and bare hours to today.
+
+    Unchanged are three or more weekdays, monthly or dated recurrences, and daily hours with "before" or "after".
+    """
     is_daily = "BYDAY" not in recurrence.rrule
     is_rule = is_daily and not {"before", "after"}.isdisjoint(split_words(context.clause))
     repeats = is_rule or recurrence.rrule.count(",") > 1 or "MONTHLY" in recurrence.rrule
@@ -298,6 +308,7 @@ def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:
 
 
 def _is_food(name: str) -> bool:
+    """Return whether a name is in the food tables, or has a keyword for food or drink, such as "dinner"."""
     return find_section(translate_food(name)) in FOOD_SECTIONS or _find_category(name) in ("food", "drink")
 
 
