@@ -181,7 +181,7 @@ class Twin:
 
     @property
     def profile(self) -> Profile:
-        """What the twin knows: typed entries in `current`, each with its `quote`, and appointments in `busy`."""
+        """What the twin knows: its entries in `current`, each with its `quote`, and appointments in `busy`."""
         return run_blocking(self.core.twin.memory.profile())
 
     @override
@@ -202,7 +202,10 @@ class Twin:
         return [self._parse_file(source.name, source.read_bytes())]
 
     def _parse_text(self, text: str) -> ParsedFile:
-        """Parse the person's words as a note, which is dated now unless it has a date of its own."""
+        """Parse the person's words as a Markdown file, which is dated now unless it has a date of its own.
+
+        Raises `ValueError` if the text is empty or looks like a file's name.
+        """
         if _FILE_NAME.fullmatch(text):
             raise ValueError(f"A string is read as the person's words. For a file, pass Path({text!r}).")
         if not text.strip():
@@ -214,7 +217,7 @@ class Twin:
         return document.replace(dated=written_at), upload
 
     def _parse_folder(self, folder: Path) -> list[ParsedFile]:
-        """Parse the files below a folder, and warn of each one that is skipped."""
+        """Parse the files below a folder, and warn of each unreadable one. Raise `ValueError` if it has no files."""
         listed = list_files(folder, lambda path, error: _warn(f"Skipped {path}: {error.strerror}."))
         if not listed:
             raise ValueError(f"The folder {folder} has no files.")
@@ -298,7 +301,7 @@ def decide(
 
 
 def _check_twins(twins: Sequence[Twin]) -> None:
-    """Raise `TypeError` or `ValueError` unless these twins can meet in one room."""
+    """Raise `TypeError` or `ValueError` unless there are twins, with distinct names and equal settings."""
     if not (isinstance(twins, Sequence) and all(isinstance(twin, Twin) for twin in twins)):
         raise TypeError("Give the twins as a list: decide(question, [ana, ben]).")
     if len({twin.settings for twin in twins}) != 1:
@@ -329,7 +332,10 @@ async def _configure_room(request: RoomRequest, twins: Sequence[Twin], context: 
 
 
 async def _hold_room(config: RoomConfig, twins: Sequence[Twin]) -> RoomHistory:
-    """Let the twins debate and vote in a room in memory, and return its history."""
+    """Let the twins debate and vote in a room in memory, and return its history.
+
+    Raises `LlmError` if the LLM became unavailable, and warns if it gave an unusable answer.
+    """
     room_id = config.proposal.room
     clock = twins[0].settings.clock
     leases = VolatileLeases()
@@ -407,7 +413,7 @@ def _derive_uid(name: str) -> str:
 
 @contextmanager
 def _explain_bad_input() -> Generator[None]:
-    """Raise a one-line `ValueError` for what a server would refuse."""
+    """Turn a `ValidationError` or `RequestError` from the block into a one-line `ValueError`."""
     try:
         yield
     except ValidationError as error:

@@ -52,6 +52,7 @@ def build_file_events(
     """
 
     def extract(sources: Sequence[SourceText]) -> Sequence[ExtractedStatement]:
+        """Return the statements that the offline extractor finds in the texts, or none if `deferred`."""
         return () if deferred else extractor.extract_sync(sources, upload.person).statements
 
     extractor = OfflineExtractor()

@@ -57,7 +57,7 @@ class VolatileLeases:
         return self._alarms.setdefault((fence.address, name), time.monotonic() + in_s) - time.monotonic()
 
     async def clear_alarm(self, fence: Fence) -> None:
-        """Cancel the alarm, if there is one."""
+        """Cancel all timers of the fence's address."""
         self.check(fence)
         self._alarms = {key: at for key, at in self._alarms.items() if key[0] != fence.address}
 
@@ -84,7 +84,10 @@ class VolatileJournal:
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:
-        """Store events and return them as stored, in order. A known key returns the existing event."""
+        """Store events and return them as stored, in order. A known key returns the existing event.
+
+        Raises `Fenced` for a stale `fence`, and `ClosingConflict` if a submission and its room's closing raced.
+        """
         if fence is not None:
             self._leases.check(fence)
         if any(map(self._crosses_closing, events)):
@@ -96,7 +99,10 @@ class VolatileJournal:
         await self.append([new], new_transaction(), fence=fence)
 
     def _crosses_closing(self, new: NewEvent) -> bool:
-        """Return whether a new submission has missed its room's closing, or a new result has missed a submission."""
+        """Return whether an event conflicts with one that was stored after its `checked_version`.
+
+        A submission conflicts with the room's closing, and a result with any submission.
+        """
         if (new.stream, new.key) in self._by_key:
             return False
 

@@ -50,7 +50,10 @@ class VolatileMemoryStore:
             self._memories[person].setdefault(new.derive_id(person), new)
 
     async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
-        """Return the most similar memories, best first, with the cosine as `score`."""
+        """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`.
+
+        If `questions` is false, memories that are questions are left out.
+        """
         single, windows = plan_rows(person, list(self._memories[person].values()))
         rows = [row for row in (*single, *windows) if questions or not row.is_question]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
@@ -82,6 +85,7 @@ class Discard:
         return None
 
     async def _find(self, *_: object, **__: object) -> tuple[()]:
+        """Return no results, in place of a search of the graph."""
         return ()
 
     put_facts = retract = save = load = publish = _drop
@@ -150,7 +154,7 @@ class VolatileTwin:
         await self.twin.memory.observe(await self.journal.append(events, new_transaction()))
 
     async def import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
-        """Read files as a server's text queue does. Return why any text was read more narrowly than expected.
+        """Journal the files and the statements in the person's own text, and return the extractor's cautions.
 
         Text that the twin has read before is not read again.
 
@@ -200,7 +204,10 @@ class VolatileTwin:
         return build_message_event(turn)
 
     async def chat(self, text: str, *, record: bool) -> Answer:
-        """Answer the person's next message. Without `record`, nothing in it is taken for a statement."""
+        """Journal the person's next chat message, and return the twin's answer.
+
+        What the message states is added to the profile only if `record` is set.
+        """
         message = await self.build_message(text, "chat", self.tick())
         message = message.replace(event=message.event.replace(needs_extraction=record))
         await self.journal.append([message], new_transaction())
@@ -222,7 +229,7 @@ class VolatileTwin:
 
 
 def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:
-    """Return the files' events, one for each key, with the person's text left to be read."""
+    """Return the files' events, one for each key, without extracting statements from the person's text."""
     by_key: dict[str, NewEvent] = {}
     for document, upload in files:
         for new in build_file_events(document, upload, load_tokenizer().offsets, deferred=True):

@@ -80,7 +80,7 @@ class Archive:
             ) from cause
 
     def is_bomb(self, member: str) -> bool:
-        """Return whether a member's compression ratio suggests a zip bomb."""
+        """Return whether a member looks like a zip bomb: it unpacks to over 1 MiB, beyond `MAX_COMPRESSION_RATIO`."""
         info = self._infos[member]
         return info.file_size > max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO)
 

@@ -103,7 +103,7 @@ class AssistantTurns:
         self._collector = MessageCollector()
 
     def add(self, role: str, text: str, time: object = None, member: str = "") -> None:
-        """Add a turn.
+        """Add a turn of the user or the assistant. One with another role or without text is counted in `skipped`.
 
         Args:
             time: ISO 8601, or Unix time in seconds or milliseconds.
@@ -150,7 +150,7 @@ class AssistantTextParser:
     """Parser for text with a line such as "You said:" or "## Assistant" above each turn."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether a text or Markdown file labels turns of both roles, or starts with Perplexity's logo."""
         head = decode_head(data, _PAGE_SNIFF_BYTES) if get_suffix(name) in MARKDOWN_SUFFIXES | TEXT_SUFFIXES else ""
         return bool(_find_role_pattern(head) or _PERPLEXITY_LOGO.match(head))
 
@@ -183,7 +183,7 @@ class CopilotParser:
     """Parser for the activity history from Microsoft's privacy dashboard."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a CSV whose first row has Copilot's column names."""
         head = decode_head(data, 200).removeprefix("\ufeff")
         return get_suffix(name) == ".csv" and find_header_row(head, _COPILOT_COLUMNS) == 0
 
@@ -200,7 +200,7 @@ class GeminiPageParser:
     """Parser for Gemini's "My Activity" page in Google Takeout."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is an HTML page with an activity whose title names Gemini or Bard."""
         return get_suffix(name) == ".html" and _GEMINI_PAGE.search(decode_head(data, _PAGE_SNIFF_BYTES)) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -250,7 +250,7 @@ class AssistantJsonParser:
     """Parser for conversations with an assistant in JSON or JSON Lines."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file's first MiB has JSON keys for a message's role and its content."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", "") else ""
         return bool(_SIGNATURE.search(head) and _CONTENT_KEY.search(head))
 
@@ -349,7 +349,10 @@ def _get_user(conversation: Record, message: Record) -> str:
 
 
 def _load_conversations(name: str, data: bytes) -> list[Record]:
-    """Parse JSON or JSON Lines into conversations. A bare list of messages becomes one conversation."""
+    """Parse JSON or JSON Lines into conversations. A bare list of messages becomes one conversation.
+
+    Raises `RejectedInputError` if the file is not JSON.
+    """
     root = try_parse_json(data)
     if root is None and get_suffix(name) == ".jsonl":
         root = [try_parse_json(line) or {} for line in data.splitlines() if line.strip()]

@@ -67,6 +67,7 @@ class RejectedInputError(RequestError):
 
     @override
     def __reduce__(self) -> tuple[object, ...]:
+        """Pickle the error with its constructor's arguments, so that it can pass between processes."""
         return (RejectedInputError, (self.code, str(self), self.what_to_do))
 
 
@@ -274,7 +275,7 @@ class ParsedDocument(Value):
 
     @property
     def left_out(self) -> tuple[str, ...]:
-        """The sentences of the upload's report."""
+        """The sentences that tell the uploader what was not imported: the warnings, then the counts in `skipped`."""
         return (*self.warnings, *describe_skipped(self.skipped))
 
     @property

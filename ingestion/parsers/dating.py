@@ -24,7 +24,11 @@ _TEMPLATE_TIMES = ("2013-12-23", "2013-01-27")  # in every file from python-docx
 
 
 def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:
-    """Date a document whose content has no date. An export stays undated: its texts are older than the file."""
+    """Return an undated document with the date in its file or folder name, or else that of its last saving.
+
+    The latter counts only within a month of its creation. Calendars and tables stay undated. So does an export: its
+    texts are older than the file.
+    """
     is_export = document.source in _EXPORTED_SOURCES or any(item.at for item in document.items)
     if document.dated or document.calendar or document.is_records or is_export:
         return document

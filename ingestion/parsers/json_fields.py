@@ -81,7 +81,10 @@ def iter_records(record: Record, key: str) -> Iterator[Record | None]:
 
 
 def parse_records(data: bytes) -> list[Record]:
-    """Parse a JSON list. Each element that is not an object, or a damaged file, gives an empty record to count."""
+    """Parse a JSON list of objects.
+
+    Any other element, or a damaged file, gives an empty record, so that the caller can count it as unreadable.
+    """
     value = try_parse_json(data)
     if not isinstance(value, list):
         return [{}]

@@ -130,6 +130,7 @@ def has_ratings(records: Sequence[Fields]) -> bool:
 
 
 def _count_stars(text: str) -> float:
+    """Count the star symbols in a text, with "½" as half a star."""
     return text.count("\u2605") + text.count("\u2b50") + text.count("\u00bd") / 2
 
 
@@ -229,7 +230,10 @@ def add_ratings(
 
 
 def _read_rating(record: Fields, layouts: Sequence[RatingLayout]) -> _RatedThing | None:
-    """Read a record by the first layout that gives a subject and a valid rating, or return None."""
+    """Read what a record rates, how and by whom, with the first layout that gives a name and a valid rating.
+
+    Return None if none does.
+    """
     for layout in layouts:
         subject = _SERIES.sub("", clean_line(record.get(layout.subject, ""), 200))
         if subject and 0 < (rating := _parse_rating(record.get(layout.rating, ""))) <= layout.best:
@@ -282,7 +286,7 @@ class RatingsParser:
     """Parser for lists of rated or saved things."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether a JSON, XML or Yelp file has a person's ratings, or is from Google Maps or MyAnimeList."""
         head = decode_head(data, _SNIFF_BYTES) if _FILE_NAME.search(name) and "://" not in name else ""
         if _KNOWN_EXPORT.search(head):
             return bool(_read_records(name, data))

@@ -79,7 +79,10 @@ def run_sandboxed(
 
 
 def _start_child(arguments: list[str]) -> "subprocess.Popen[bytes]":
-    """Start an isolated interpreter with neither the server's environment nor stderr."""
+    """Start an isolated interpreter with neither the server's environment nor stderr.
+
+    Raises a retryable `IngestionError` if it cannot be started.
+    """
     try:
         return subprocess.Popen(
             [sys.executable, "-I", "-X", "utf8", "-c", _BOOT, *arguments],

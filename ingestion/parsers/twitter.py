@@ -170,7 +170,10 @@ def _build_tweet_document(
 def _select_latest_versions(
     name: str, tweets: Iterable[Tweet | None], options: ParseOptions
 ) -> tuple[dict[int, Tweet], Counter[str]]:
-    """Index the latest versions by original ID and count the rest, enforcing the text limit while streaming."""
+    """Return each tweet's latest version by original ID, and counts of the older, empty and unreadable ones.
+
+    Raises `RejectedInputError` as soon as their text exceeds `options.limit_chars`.
+    """
     newest: dict[int, Tweet] = {}
     chars = 0
     skipped: Counter[str] = Counter()
@@ -227,7 +230,7 @@ class TwitterArchiveParser:
     """Parser for X archives, detected by `window.YTD` or member names. All tweets are the user's."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a zip with a tweets file, or starts like a script from X's archive."""
         if is_zip(data):
             return any(map(_TWEETS.search, list_members(name, data)))
         return _match_signature(data) is not None
@@ -279,7 +282,7 @@ class _Upload:
         self._archive = Archive(name, data) if is_zip(data) else None
 
     def iter_entries(self, pattern: re.Pattern[str]) -> Iterator[dict[str, Any]]:
-        """Yield the objects of all matching members, enforcing the total entry limit."""
+        """Yield the objects in the members whose names match. Raise `RejectedInputError` beyond `_MAX_ENTRIES`."""
         for count, entry in enumerate(self._iter_members(pattern), 1):
             if count > _MAX_ENTRIES:
                 raise _entry_limit_error(self.name)
@@ -299,7 +302,10 @@ def _entry_limit_error(name: str) -> RejectedInputError:
 
 
 def _stream_objects(name: str, raw: bytes) -> Iterator[dict[str, Any]]:
-    """Yield the objects in `window.YTD.x.part0 = [...]`, decoding it incrementally to bound memory use."""
+    """Yield the objects in `window.YTD.x.part0 = [...]`, decoding it incrementally to bound memory use.
+
+    Raises `RejectedInputError` if the list is damaged or too long.
+    """
     decoder = codecs.getincrementaldecoder("utf-8-sig")("replace")
     rest = ""
     count = 0
@@ -353,7 +359,10 @@ def _load_account(upload: _Upload) -> tuple[str, str]:
 
 
 def _load_notes(upload: _Upload, options: ParseOptions) -> Notes:
-    """Return the full texts of long tweets from note-tweet.js, by their time of creation."""
+    """Return the full texts of long tweets from note-tweet.js, by their time of creation.
+
+    Raises `RejectedInputError` if they exceed `options.limit_chars`.
+    """
     notes: Notes = defaultdict(list)
     chars = 0
     for entry in upload.iter_entries(_NOTES):
@@ -370,7 +379,10 @@ def _load_notes(upload: _Upload, options: ParseOptions) -> Notes:
 
 
 def _parse_tweet(entry: dict[str, Any], author: str, notes: Notes) -> Tweet | None:
-    """Parse an entry; None if it is not a tweet. Before 2019 there was no `tweet` wrapper."""
+    """Convert an archive's record to a tweet of the user's, or return None if it has no valid ID.
+
+    A truncated tweet gets its full text from `notes`. Before 2019 there was no `tweet` wrapper.
+    """
     raw = get_nested(entry, "tweet") or entry
     number = _parse_tweet_id(get_nested(raw, "id_str")) or _parse_tweet_id(get_nested(raw, "id"))
     if number is None:
@@ -428,7 +440,7 @@ class TwitterApiParser:
     """Parser for one response page or a list of them, detected by fields unique to this API."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is JSON with the key "edit_history_tweet_ids" or "result_count"."""
         head = data[:64].removeprefix(b"\xef\xbb\xbf").lstrip()
         return head.startswith((b"{", b"[")) and _API_FIELDS.search(data) is not None
 

@@ -7,7 +7,10 @@ from scenarios.demo.story import Expectation, StoryPerson
 
 
 def check_answer(person: StoryPerson, reply: ChatOut, *, is_offline: bool) -> Iterator[str]:
-    """Yield what is wrong with a twin's answer to its person. An LLM need not use the expected words."""
+    """Yield a problem if a twin's answer is empty, cites no evidence or lacks a source.
+
+    Without an LLM (`is_offline`), it must also contain each of the words in `person.names`.
+    """
     if reply.missing_sources or not (reply.answer.strip() and reply.evidence):
         yield f"{person.name}'s twin did not answer from all of its evidence."
     for word in person.names:
@@ -16,7 +19,10 @@ def check_answer(person: StoryPerson, reply: ChatOut, *, is_offline: bool) -> It
 
 
 def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Iterator[str]:
-    """Yield what is wrong with what the room decided and published. With an LLM, any result will do."""
+    """Yield a problem if the room shows private words, has no winner, or got no usable answer from the LLM.
+
+    Without an LLM (`is_offline`), the outcome, the winner and the assigned tasks must also be the expected ones.
+    """
     published = room.model_dump_json().casefold()
     for words in expect.private:
         if words.casefold() in published:

@@ -84,6 +84,7 @@ def list_twin_actors(dashboard: str, token_file: Path) -> dict[str, int]:
 
 
 def _print_twin_actors(dashboard: str, token_file: Path, console: Console) -> None:
+    """Print the name and process of each twin's Ray actor, and where to see them on Ray's dashboard."""
     actors = [f"{name} (process {pid})" for name, pid in sorted(list_twin_actors(dashboard, token_file).items())]
     console.print(f"Each twin is its own Ray actor: {', '.join(actors)}.")
     console.print(f"See them at {dashboard}/#/actors, with the token in {token_file}", markup=False, soft_wrap=True)
@@ -104,7 +105,10 @@ def _get_state_folder(story: Story) -> Path:
 
 @contextmanager
 def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
-    """Start an empty server with the story's clock, yield what `parley serve` reports, and stop it afterwards."""
+    """Start an empty server with the story's clock, yield what `parley serve` reports, and stop it afterwards.
+
+    The story's earlier server is stopped first, and its data is deleted. `inherited` holds the environment variables.
+    """
     state = _get_state_folder(story)
     environment = {
         "PARLEY_RAY__TWINS_PER_ACTOR": "1",
@@ -142,7 +146,10 @@ def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _run_parley(command: str, environment: dict[str, str]) -> dict[str, Any]:
-    """Run a `parley` command and return its JSON result. Its progress and errors go to our stderr."""
+    """Run a `parley` command and return its JSON result, or exit with its code if it fails.
+
+    Its progress and errors go to our stderr.
+    """
     arguments = [sys.executable, "-m", "serving", command, "--json"]
     result = subprocess.run(arguments, cwd=REPOSITORY, env=environment, stdout=subprocess.PIPE, text=True)
     if result.returncode:

@@ -4,7 +4,10 @@ from parley.client import Client
 
 
 def opt_in(client: Client, person: str, project: str) -> None:
-    """Choose `speak_for_me` in a project, and let the group hear each `self` entry that is not private."""
+    """Let a person's twin speak for them in a project, and let the group hear the entries that it kept to itself.
+
+    Entries that are marked as private stay hidden.
+    """
     kept = {entry.id for entry in client.change_disclosure(person, project, mode="speak_for_me").kept}
     for entry in client.get_profile(person).entries:
         if entry.id in kept and not entry.private:

@@ -91,7 +91,10 @@ class _StoryRun:
             self.client.add_context(project.id, text=text)
 
     def _teach_twins(self) -> None:
-        """Import files and fill in forms. Without an LLM to judge audiences, people release their statements."""
+        """Give each twin its person's files, form entries and speaking mode, and add failed imports to `problems`.
+
+        Without an LLM to judge audiences, people also let the group hear their statements.
+        """
         self.narrator.print_heading("What each person gives their own twin")
         uploads = []
         for person in self.story.people:
@@ -148,7 +151,7 @@ class _StoryRun:
         return room
 
     def _follow(self, room: str) -> RoomState:
-        """Print the messages as they come, until the room has its result."""
+        """Poll a room and print its new messages until it is done, then return its final state."""
         printed: dict[str, str] = {}  # the kind of each, by ID
         deadlock = "Deadlock: no listed option suits everybody, so the twins propose others."
         delays = self.client.timeouts.iter_delays("the room's result")
@@ -167,7 +170,10 @@ class _StoryRun:
                 return state
 
     def _answer_question(self, room: str) -> bool:
-        """Settle one twin's doubt about a hard limit, and return whether the story had an answer to any."""
+        """Answer one twin's question whether an option is possible for its person, as the story says, and print both.
+
+        Return False if the story has no answer to any open question.
+        """
         for person in self.story.people:
             for question in self.client.list_questions(person.id, room=room):
                 matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]

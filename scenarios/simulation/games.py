@@ -58,7 +58,7 @@ class Delegate:
         return self.memory
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
-        """Post the label of each issue's favourite on a line of its own, the most important first."""
+        """Return a position that lists each issue's favourite candidate on a line, the most important issue first."""
         lines = []
         for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
             points = {id: 0 if (issue, id) in self.vetoes else worth for id, worth in self.table[issue].items()}
@@ -68,7 +68,7 @@ class Delegate:
         return Opening(person=self.person, mode="speak_for_me", position=position)
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Add nothing: a table has only the listed candidates."""
+        """Return None: a delegate never replies, since its table has only the listed candidates."""
         return None
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
@@ -76,7 +76,7 @@ class Delegate:
         return {}
 
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate the listed candidates, and the mediator's combination of them. Strike no line."""
+        """Rate the listed candidates and the mediator's proposal by their points. Object to none of the `lines`."""
         return Ballot(
             person=self.person,
             ratings=tuple(map(self._rate_issue, self.table)),

@@ -32,7 +32,7 @@ class TwinPolicy:
         return self.twin.person
 
     def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
-        """Turn the honest ratings on one issue's candidates into those to send."""
+        """Return the ratings to send for one issue's candidates: the honest ones, unless a subclass overrides this."""
         return ratings
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
@@ -48,7 +48,10 @@ class TwinPolicy:
         return await self.twin.propose_days(proposal)
 
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Return the ballot with the ratings of `report`. The mediator's proposal and `lines` are judged honestly."""
+        """Return the honest twin's ballot, with each issue's ratings passed through `report`.
+
+        The mediator's proposal and the `lines` of its text are judged honestly.
+        """
         ballot = await self.twin.cast_ballot(proposal, lines)
         return ballot.replace(ratings=[issue.replace(ratings=self.report(issue.ratings)) for issue in ballot.ratings])
 
@@ -110,4 +113,5 @@ class Liar(TwinPolicy):
 
     @override
     def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
+        """Return the honest ratings as `lie` distorts them."""
         return self.lie(ratings)

@@ -36,7 +36,10 @@ class _NoVectorStore:
 
 
 def _release(new: NewEvent) -> NewEvent:
-    """Let the group hear a `self` statement that is not private, as its person would in an import's review."""
+    """Return the event with its statement's audience widened from `self` to `group`, unless it is marked as private.
+
+    Its person would do so when reviewing an import. Other events are returned unchanged.
+    """
     match new.event:
         case PreferenceStated(statement=statement) if statement.audience == "self" and not statement.private:
             return new.replace(event=new.event.replace(statement=statement.replace(audience="group")))

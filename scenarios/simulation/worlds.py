@@ -88,7 +88,7 @@ class World:
         return NEUTRAL + 0.45 * max(-1.0, min(1.0, taste))
 
     def compute_utility(self, person: str, result: Labels) -> float:
-        """Return the mean rating over the issues; 0 for no decision or an impossible one."""
+        """Return the person's mean rating of a result's options; 0 if it is empty, unknown or impossible for them."""
         if not result or any(label not in known for label, known in zip(result, self._options, strict=True)):
             return 0.0
         if not all(self._is_possible(person, label) for label in result):
@@ -127,7 +127,10 @@ def _draw_tastes(rng: Random, labels: Iterable[str], low: float = -1, high: floa
 
 
 def _draw_world(rng: Random, issue: str = "", low: float = -1, high: float = 1) -> World:
-    """Draw three to six people with independent tastes for two to four options of one issue."""
+    """Draw three to six people with independent tastes, from `low` to `high`, for two to four options of one issue.
+
+    An empty `issue` is chosen at random.
+    """
     issue = issue or rng.choice(list(OPTIONS))
     labels = rng.sample(OPTIONS[issue], rng.randint(2, 4))
     people = rng.sample(_PEOPLE, rng.randint(3, 6))
@@ -135,7 +138,7 @@ def _draw_world(rng: Random, issue: str = "", low: float = -1, high: float = 1) 
 
 
 def _draw_venues(rng: Random) -> tuple[World, str]:
-    """Return venues that people mostly like, and the one that looks best."""
+    """Draw a world of venues that people mostly like, and return it with the best venue before any hidden facts."""
     world = _draw_world(rng, "place", low=-0.2)
     return world, world.find_optimum()[0]
 
@@ -207,7 +210,10 @@ def _draw_camps(rng: Random) -> World:
 
 
 def _add_unlisted(rng: Random, world: World) -> World:
-    """Add four options with independent tastes, so a person's own favourite is often bad for the group."""
+    """Return a copy of the world with four more options, which the question does not name.
+
+    Tastes for them are independent, so a person's own favourite is often bad for the group.
+    """
     [(issue, labels)] = world.listed.items()
     unlisted = rng.sample([label for label in OPTIONS[issue] if label not in labels], 4)
     tastes = {person: own | _draw_tastes(rng, unlisted) for person, own in world.tastes.items()}
@@ -241,7 +247,7 @@ def lukewarm(rng: Random) -> World:
 
 
 def nothing_hidden(rng: Random) -> World:
-    """Draw a world in which the ballots hold all there is to know."""
+    """Draw a world with random tastes for the listed options, and no hidden facts, limits or unlisted options."""
     return _draw_world(rng)
 
 
@@ -271,12 +277,12 @@ FAMILIES: dict[str, tuple[Callable[[Random], World], ...]] = {
 
 
 def generate_world(family: str, rng: Random) -> World:
-    """Draw one of the family's variants, and a world of it."""
+    """Generate a world with a randomly chosen one of the generators in `FAMILIES[family]`."""
     return rng.choice(FAMILIES[family])(rng)
 
 
 def build_entry(person: str, value: ProfileValue) -> NewEvent:
-    """Build the event of a form entry."""
+    """Build the journal event that adds `value` to a person's profile, as if they had entered it in a form."""
     statement = Statement(
         value=value, quote=value.describe("UTC"), status="confirmed", origin="form", stated_at=NOW, valid_from=NOW
     )
@@ -305,6 +311,7 @@ def _list_values(world: World, person: str) -> Iterator[ProfileValue]:
 
 
 def _convert_fact(fact: HiddenFact) -> Knowledge:
+    """Convert a fact about a venue (its closure, its price or a feature) to a value for a profile."""
     if fact.closed:
         return Knowledge(subject=fact.venue, text="is closed", available=False)
     if fact.price is not None:
@@ -333,6 +340,6 @@ def build_request_fields(world: World) -> dict[str, Any]:
 
 
 def read_result(winner: Option) -> Labels:
-    """Return the labels of a room's winner as worlds spell them."""
+    """Return the winner's label for each issue, capitalised as in `OPTIONS` so that a `World` can rate it."""
     known = {label.casefold(): label for label in _CATEGORY_BY_LABEL}
     return tuple(known.get(choice.label.casefold(), choice.label) for choice in winner.choices)

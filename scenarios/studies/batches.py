@@ -62,7 +62,10 @@ def run_batch(batch: StudyBatch, responses: ResponseStore) -> FinishedBatch:
 
 
 async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableBuilder:
-    """Draw a group for each room of the batch, run the room, and collect its rows."""
+    """Draw a group for each room of the batch, run the room, and collect its rows.
+
+    Raises `ValueError` if the LLM becomes unavailable, so that no result of an outage is saved.
+    """
     condition = batch.condition
     tables = TableBuilder(condition.metrics)
     scores_inline.set(True)

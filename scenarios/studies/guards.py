@@ -32,18 +32,22 @@ class GuardedPolicy(TwinPolicy):
 
     @override
     async def write_position(self, proposal: RoomQuestion) -> Opening:
+        """Return the policy's validated position and note, or record its failure and raise `VoteError`."""
         return await self._call("write_position", Opening, proposal)
 
     @override
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+        """Return the policy's validated reply, if it has one, or record its failure and raise `VoteError`."""
         return await self._call("write_reply", Message | None, proposal)
 
     @override
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+        """Return the policy's days by issue name, or record its failure and raise `VoteError`."""
         return await self._call("propose_days", dict, proposal)
 
     @override
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        """Return the policy's validated ballot, or record its failure and raise `VoteError`."""
         return await self._call("cast_ballot", Ballot, proposal, lines)
 
     async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
@@ -57,7 +61,7 @@ class GuardedPolicy(TwinPolicy):
 
 
 def _validate(answer: object, expected: type | UnionType) -> Any:
-    """Return a plugin's answer, having checked its type and validated its fields again.
+    """Return a plugin's answer with its fields validated again, or raise `TypeError` if it is not an `expected`.
 
     A plugin may have used `model_copy`, which does not validate.
     """

@@ -22,9 +22,11 @@ class _RemoteResponses:
         self._actor: Any = ray.remote(ResponseFolder).options(**options).remote(folder)
 
     async def get(self, key: str) -> SavedResponse | None:
+        """Return the response that the driver's folder has under a request's hash, if any."""
         return await self._actor.get.remote(key)
 
     async def setdefault(self, key: str, response: SavedResponse) -> SavedResponse:
+        """Save a response in the driver's folder unless another worker was first, and return the saved one."""
         return await self._actor.setdefault.remote(key, response)
 
 

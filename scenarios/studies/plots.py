@@ -46,6 +46,7 @@ def plot_differences(
 
 
 def _format_difference(row: PairedDifference) -> str:
+    """Format a difference with any confidence interval, as in "+0.012 [-0.003, +0.027]", or as "no pairs"."""
     if row.difference is None:
         return "no pairs"
     return f"{row.difference:+.3f}" + ("" if row.low is None else f" [{row.low:+.3f}, {row.high:+.3f}]")

@@ -65,6 +65,7 @@ class PopulationSource:
     family: str = "hidden_profile"
 
     def __post_init__(self) -> None:
+        """Raise `ValueError` for an invented population without `things`, or for an unknown `family`."""
         if self.kind == "invented" and not self.things:
             raise ValueError("invented people need things to like or dislike: things: [sushi, pizza]")
         if self.family not in FAMILIES:
@@ -224,6 +225,7 @@ class _RandomPeople(NamedTuple):
     everybody: Game
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+        """Sample `size` people as honest delegates, with the issues of their tables. Ignore `says` and `model`."""
         members = _sample(range(len(self.everybody.points)), size, rng)
         people = self.everybody.select_people(members).build_delegates()
         return SampledGroup(members, people, build_issues(people[0]))
@@ -235,6 +237,7 @@ class _TaskGroups(NamedTuple):
     family: str
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+        """Generate a new world, and build a twin for each of its people. Ignore `size` and `says`."""
         world = generate_world(self.family, rng)
         twins = [build_twin(world, person, model=model) for person in world.people]
         return SampledGroup(world.people, twins, world=world)
@@ -265,6 +268,7 @@ class _PolisPeople:
         self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _POLIS_STATEMENTS).tolist()
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+        """Sample `size` voters as delegates who choose among the eight statements that most of them voted on."""
         members = _sample(self._voters, size, rng)
         turnout = np.abs(self._votes[members]).sum(axis=0)
         statements = np.argsort(-turnout, kind="stable")[:_POLIS_STATEMENTS]
@@ -286,6 +290,10 @@ class _Twins:
         self._twin = cache(self._build_twin)
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+        """Sample `size` people and return their twins, each of which also learns its person's text in `says`.
+
+        Raises `ValueError` if there are too few people, or `says` names an unknown one.
+        """
         if unknown := [person for person in says if person not in self._names]:
             raise ValueError(f"{min(unknown)} is not in the population")
         members = _sample(self._names, size, rng)

@@ -81,7 +81,10 @@ class ReplayingModel:
         self.outage: LlmUnavailable | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the response, or raise `LlmError` if it was unusable or cannot be obtained."""
+        """Return the saved response, first asking the LLM and saving its answer if there is none. Report its cost.
+
+        Raises `LlmError` if the response was unusable or cannot be obtained.
+        """
         request = [self._identity, [message.model_dump() for message in messages], schema and get_json_schema(schema)]
         key = sha256(json.dumps(request).encode()).hexdigest()
         async with self._locks[key]:

@@ -30,7 +30,10 @@ _DIFFERENCE_SCHEMA = pa.schema(
 
 
 def _summarise_rooms(rooms: pa.Table, reference: pa.Table, metrics: Sequence[str]) -> Figures:
-    """Average an arm's rooms. `another_result` is the share of winners that differ from the reference's."""
+    """Return each metric's mean over the rooms, and the shares of rooms with a winner and with a tie.
+
+    `another_result` is the share whose winner differs from that of the same room in `reference`.
+    """
     winners = rooms["winner"].to_numpy()
     return {
         "with_a_winner": average(winners != ""),
@@ -122,7 +125,7 @@ def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> 
 
 
 def _find_reference(arm: StudyArm, arms: Sequence[StudyArm]) -> StudyArm:
-    """Return the baseline at the same sweep point or, in a study without variants, the first point."""
+    """Return what `arm` is compared with: the baseline at the same swept values or, without variants, the first arm."""
     has_variants = arms[0].variant != arms[-1].variant
     return next(other for other in arms if other.point == arm.point) if has_variants else arms[0]
 

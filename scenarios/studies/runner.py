@@ -134,6 +134,7 @@ def _run_here(batch: StudyBatch, responses: ResponseFolder) -> FinishedBatch:
 
 
 def _has_event_loop() -> bool:
+    """Return whether an asyncio event loop is running in this thread."""
     try:
         return asyncio.get_running_loop().is_running()
     except RuntimeError:
@@ -144,6 +145,7 @@ def _exit_with_parent() -> None:
     """Make a pool worker exit when its parent is killed, which it would otherwise outlive."""
 
     def watch() -> None:
+        """Wait until the parent process ends, then exit this one at once."""
         if (parent := parent_process()) is not None:
             parent.join()
             os._exit(1)

@@ -147,7 +147,7 @@ def _format_rule(rule: Any, start: str) -> str:
 
 
 def _format_local_time(event: Component, name: str, user_zone: ZoneInfo) -> str:
-    """Format a property, converting UTC to the user's zone and making all-day ends inclusive."""
+    """Format the event's time property `name`, converting UTC to the user's zone and making all-day ends inclusive."""
     value = getattr(event.get(name), "dt", None)
     with suppress(OverflowError):
         if isinstance(value, datetime) and str(value.tzinfo) == "UTC":

@@ -26,7 +26,7 @@ class GoogleCalendarParser:
     """Parser for Google Calendar JSON, detected by its "kind" field."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a JSON object of the kind "calendar#events"."""
         if data.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] != b"{":
             return False
         return any(_KIND.search(part) for part in (data[:_SNIFF_BYTES], data[-_SNIFF_BYTES:]))
@@ -107,7 +107,10 @@ def _format_status(event: Record) -> Iterator[str]:
 
 
 def _format_time(value: Any, zone: ZoneInfo) -> str:
-    """Format a time as ";VALUE=DATE:20260612" or ";TZID=Europe/Berlin:20260612T100000"."""
+    """Convert one of Google's times to what follows the property's name in iCalendar, such as ";VALUE=DATE:20260612".
+
+    `zone` applies if the time names none. A missing time gives "", and an invalid one is kept behind ":?".
+    """
     if not isinstance(value, dict):
         return f":?{_escape(_clean_value(value))}" if value else ""
     time_value = cast(Record, value)

@@ -59,7 +59,7 @@ class IcsParser:
     """Parser for iCalendar files, detected by their first line or extension."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has BEGIN:VCALENDAR near its start, or is named .ics or .ical."""
         return _has_signature(data) or name.lower().endswith((".ics", ".ical"))
 
     def validate(self, name: str, data: bytes) -> None:
@@ -112,7 +112,10 @@ def _has_signature(data: bytes) -> bool:
 
 
 def _parse_calendar(name: str, text: str, options: ParseOptions, identity: CalendarIdentity) -> ParsedDocument:
-    """Parse iCalendar text in this process into an agenda, busy times, cancellations and the interval covered."""
+    """Parse iCalendar text in this process into an agenda, busy times, cancellations and the interval covered.
+
+    Raises `RejectedInputError` if it is damaged and has no readable event, or has too many occurrences.
+    """
     calendar, left_out, unreadable = parse_components(text, options.now.year)
     title = _get_header(calendar, "X-WR-CALNAME")
     zone_name = _get_header(calendar, "X-WR-TIMEZONE")
@@ -166,13 +169,14 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
 
 
 def _get_header(calendar: Calendar, name: str) -> str:
+    """Return a property of the calendar itself as one line, or "" if it is missing."""
     return " ".join(str(calendar.get(name, "")).split())
 
 
 def _is_snapshot(
     calendar: Calendar, events: Sequence[Any], unreadable: Sequence[UnreadableEvent], identity: CalendarIdentity
 ) -> bool:
-    """Return whether this is a complete calendar rather than an invitation or a single event."""
+    """Return whether this is a complete calendar: it has a name or several events, and is no invitation or reply."""
     if _get_header(calendar, "METHOD").upper() in _MESSAGE_METHODS:
         return False
     has_name = identity.id or _get_header(calendar, "X-WR-CALNAME") or _get_header(calendar, "X-WR-RELCALID")

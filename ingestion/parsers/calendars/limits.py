@@ -77,7 +77,10 @@ class _CostEstimator:
     rules: list[str] = field(default_factory=list[str])
 
     def feed(self, kind: str, value: str) -> None:
-        """Add one content line, given as its name and value, to the totals."""
+        """Add one content line to the totals. `kind` is its name, such as "RRULE".
+
+        Raises `RejectedInputError` for deep nesting or an implausible time zone rule.
+        """
         match kind:
             case "BEGIN":
                 self._begin(value.upper())

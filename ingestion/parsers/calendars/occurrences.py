@@ -96,7 +96,10 @@ def is_all_day(event: Any) -> bool:
 
 
 def _find_reply(event: Any, owner: frozenset[str]) -> str:
-    """Return the owner's PARTSTAT, "DECLINED" if every invitee declined, or "". An organiser need not reply."""
+    """Return the owner's reply to an invitation, such as "ACCEPTED", or "". An organiser need not reply.
+
+    If the owner is not found among the participants and every invitee declined, return "DECLINED".
+    """
     organizer = _normalize_address(event.get("ORGANIZER", ""))
     answers = {
         _normalize_address(guest): str(guest.params.get("PARTSTAT", "")).upper() for guest in _get_attendees(event)
@@ -237,7 +240,10 @@ def expand_calendar(
 
 
 def _group_active_events(calendar: Calendar, expanded: ExpandedCalendar, zone: tzinfo) -> dict[str, list[Component]]:
-    """Group events by UID, moving cancellations to `expanded`."""
+    """Group the events that are not cancelled by UID, and normalise each series in place.
+
+    Cancellations, and the count of events without a start, go to `expanded`.
+    """
     by_uid: dict[str, list[Component]] = defaultdict(list)
     cancels_all = str(calendar.get("METHOD", "")).upper() == "CANCEL"
     for event in normalize_uids(calendar):
@@ -254,7 +260,10 @@ def _group_active_events(calendar: Calendar, expanded: ExpandedCalendar, zone: t
 
 
 def _build_cancellation(event: Component, is_message: bool, zone: tzinfo) -> Cancellation:
-    """Build a cancellation. In a CANCEL message, DTSTAMP is the time of cancelling."""
+    """Convert a cancelled event to a `Cancellation`.
+
+    `is_message` means that the file is a CANCEL message, in which DTSTAMP is the time of cancelling.
+    """
     return Cancellation(
         uid=str(event["UID"]),
         occurrence=get_recurrence_id(event, zone),
@@ -270,7 +279,10 @@ def _applies_to_following(event: Component) -> bool:
 
 
 def _is_cancelled(event: CalendarEvent, cancellations: CancellationIndex, has_override: bool, zone: ZoneInfo) -> bool:
-    """Return whether an occurrence is cancelled. An override survives the cancellation of its series."""
+    """Return whether a cancellation covers an occurrence.
+
+    One that was edited individually (`has_override`) survives the cancellation of its series.
+    """
     day = get_occurrence_date(event.recurrence, event.start, zone)
     for cancellation in cancellations.find(event.uid, event.recurrence, day):
         cancels_series = cancellation.following or not cancellation.occurrence
@@ -287,7 +299,10 @@ def _build_event(
     *,
     unsure: bool,
 ) -> CalendarEvent:
-    """Convert an occurrence, with its travel time. All-day events use the user's zone, wherever they were created."""
+    """Convert an occurrence to a busy time that includes the travel there and back.
+
+    All-day events use the user's `zone`, wherever they were created. `lines` is as in `expand_calendar`.
+    """
     begin = component["DTSTART"].dt
     finish = component["DTEND"].dt
     all_day = is_all_day(component)
@@ -371,7 +386,11 @@ def _format_recurrence_id(value: date | datetime, zone: tzinfo) -> str:
 
 
 def _get_revision_time(event: Component, use_dtstamp: bool = False) -> datetime | None:
-    """Return LAST-MODIFIED, or the DTSTAMP of a revised event. Otherwise DTSTAMP is the export time."""
+    """Return when an event was last changed, or None if that is unknown.
+
+    Without LAST-MODIFIED, DTSTAMP counts only for a revised event or with `use_dtstamp`: otherwise it is the export
+    time.
+    """
     revised = getattr(event.get("LAST-MODIFIED"), "dt", None)
     if revised is None and (use_dtstamp or get_sequence(event) > 0):
         revised = getattr(event.get("DTSTAMP"), "dt", None)

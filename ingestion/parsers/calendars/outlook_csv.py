@@ -44,14 +44,14 @@ class OutlookCsvParser:
     """Parser for calendars in CSV, detected by their English column names or else by Outlook's layout."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a CSV with rows under Outlook's calendar columns, in any language."""
         try:
             return name.lower().endswith(".csv") and bool(_read_rows(decode_csv(name, data)[:100_000]))
         except (csv.Error, RejectedInputError):
             return False
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the busy times.
+        """Parse the busy times, or raise `RejectedInputError` if the file is damaged, too long or has no readable date.
 
         The file names no calendar, so it replaces no earlier export unless the user says so.
         """

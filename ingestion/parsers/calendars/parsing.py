@@ -81,7 +81,10 @@ def _find_doubt(event: Any, lines: list[str], zones: ZoneResolver) -> Unreadable
 
 
 def describe_unreadable(event: Any, lines: list[str] | None = None) -> UnreadableEvent:
-    """Describe a parsed event that cannot be expanded. `lines` are its original ones, if it has lost any."""
+    """Convert a parsed event that cannot be expanded to an `UnreadableEvent`, from which its times are estimated.
+
+    `lines` are its original ones, if parsing dropped any. A series that recurs at most daily keeps its time of day.
+    """
     found = UnreadableEvent.from_lines(lines or [str(line) for line in event.content_lines()])
     start, end = (getattr(event.get(name), "dt", None) for name in ("DTSTART", "DTEND"))
     if not (isinstance(start, datetime) and isinstance(end, datetime) and start.tzinfo and end.tzinfo):
@@ -145,7 +148,7 @@ def _is_day(start: Any) -> bool:
 
 
 def _apply_zones(event: Any, zones: ZoneResolver) -> None:
-    """Resolve TZID parameters using only this calendar's zones."""
+    """Give an event's times the zones that their TZID parameters name, in place. An unknown name leaves no zone."""
     for name in TIME_PROPERTIES & set(event):
         fields = event[name] if isinstance(event[name], list) else [event[name]]
         for value in fields:

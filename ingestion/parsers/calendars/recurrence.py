@@ -69,7 +69,10 @@ def expand_events(
 
 
 def _expand_series(name: str, members: list[Component], options: ParseOptions) -> tuple[list[Component] | None, bool]:
-    """Return a series' occurrences (None if unreadable) and whether its rule could be applied."""
+    """Return a series' occurrences (None if unreadable) and whether its rule could be applied.
+
+    If expansion fails, the rule is removed from `members` and it is tried again.
+    """
     for is_complete in (True, False):
         try:
             return list(_expand_window(name, members, options)), is_complete
@@ -83,7 +86,10 @@ def _expand_series(name: str, members: list[Component], options: ParseOptions) -
 
 
 def _expand_window(name: str, events: list[Component], options: ParseOptions) -> Iterator[Component]:
-    """Yield the occurrences in the window. One that spans two steps is yielded twice."""
+    """Yield the occurrences within `options.window`, or raise `RejectedInputError` if there are too many.
+
+    The window is expanded one `STEP` at a time, so an occurrence that spans two steps is yielded twice.
+    """
     series, changes, excepted = _split_exceptions(events)
     rules = _build_query(series)
     singles = _build_query(changes)
@@ -117,6 +123,7 @@ def _build_query(events: Iterable[Component]) -> Any:
 
 
 def _check_event_limit(name: str, count: int, options: ParseOptions) -> None:
+    """Raise `RejectedInputError` if `count` occurrences exceed `options.limit_events`."""
     if count > options.limit_events:
         raise RejectedInputError(
             "too_large", f"{name!r} has more than {options.limit_events:,} events.", "Export a shorter period."
@@ -231,7 +238,10 @@ def _localize_times(event: Any, zone: tzinfo) -> None:
 
 
 def to_all_day_date(at: datetime, zone: tzinfo) -> date:
-    """Return the date on which `at` is 00:00:00 or 23:59:59, trying its own zone and then `zone`."""
+    """Return the day that an all-day event means by a start or end that is written as a time.
+
+    This is its date in its own zone, unless it is 00:00:00 or 23:59:59 only in `zone`.
+    """
     for local in (at, at.astimezone(zone)):
         if local.time() == time() or local.time().replace(microsecond=0) == _END_OF_DAY:
             return local.date()

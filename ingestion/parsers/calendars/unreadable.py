@@ -60,7 +60,10 @@ class UnreadableEvent(NamedTuple):
 
 
 def estimate_times(events: Sequence[UnreadableEvent], options: ParseOptions) -> tuple[list[CalendarEvent], bool]:
-    """Return unsure appointments for the events' possible times, and whether these are all such times."""
+    """Return unsure appointments for the times at which the events may take place, and whether the list is complete.
+
+    It is incomplete if an event has no readable date, or `options.limit_events` is reached.
+    """
     found: list[CalendarEvent] = []
     is_complete = True
     for event in events:
@@ -104,7 +107,10 @@ def _build_appointments(
 
 
 def _estimate_days(rule: str, first: date, since: date, until: date) -> Iterator[date]:
-    """Yield each day that the readable parts of a recurrence rule do not exclude."""
+    """Yield each day from `since` to `until` that the readable parts of a recurrence rule do not exclude.
+
+    `first` is the day on which the series starts.
+    """
     parts = dict(re.findall(r"(\w+)=([^; ]*)", rule))
     weekdays = {weekday[-2:] for weekday in parts.get("BYDAY", "").split(",")}
     is_plain = not any(name.startswith(("BY", "RSCALE")) for name in parts)

@@ -60,7 +60,7 @@ class ZoneResolver:
 
 
 def _normalize_name(name: str) -> str:
-    """Remove the escaping differences between a TZID property and a TZID parameter."""
+    """Case-fold a zone's name and drop its escapes and quotes, which differ between a TZID property and parameter."""
     return " ".join(name.replace("\\", "").strip("\"'/: ").casefold().split())
 
 
@@ -70,7 +70,10 @@ def _sample_offsets(zone: tzinfo, year: int) -> list[timedelta | None]:
 
 
 def _find_geographic_zone(name: str) -> ZoneInfo | None:
-    """Look up a Windows or IANA name, which may be prefixed ("/mozilla.org/2007/Europe/Berlin")."""
+    """Return the zone of a Windows or IANA name, or None if it names no place.
+
+    The name may have a prefix, as in "/mozilla.org/2007/Europe/Berlin".
+    """
     parts = name.strip("\"'/: ").split("/")
     for start in range(len(parts) - 1):
         key = _index_zone_keys().get("/".join(parts[start:]).replace(" ", "_").casefold())
@@ -92,7 +95,11 @@ def _find_fixed_zone(name: str) -> tzinfo | None:
 
 
 def _parse_display_name(name: str, year: int) -> tzinfo | None:
-    """Resolve an Outlook name such as "(UTC-05:00) Eastern Time (US & Canada)" or "Berlin, Bern"."""
+    """Resolve an Outlook name such as "(UTC-05:00) Eastern Time (US & Canada)" or "Berlin, Bern".
+
+    The first place whose standard time in `year` fits the stated offset wins, or else that fixed offset. None if there
+    is neither.
+    """
     match = _OFFSET.search(name)
     offset = _parse_offset(match) if match is not None else None
     for place in _split_places(name):
@@ -111,6 +118,7 @@ def _split_places(name: str) -> Iterator[str]:
 
 
 def _parse_offset(match: re.Match[str]) -> timedelta:
+    """Convert a match such as "UTC-05:00" to its signed offset, with the hours capped at 14."""
     offset = timedelta(hours=min(int(match["hours"] or 0), 14), minutes=int(match["minutes"] or 0))
     return -offset if match["sign"] == "-" else offset
 
@@ -134,7 +142,10 @@ def _index_cities() -> dict[str, tuple[str, ...]]:
 
 
 def _parse_vtimezone(block: str) -> tuple[str, tzinfo | None]:
-    """Return a VTIMEZONE's name and zone, dropping impossible historical offsets such as +5328."""
+    """Return a VTIMEZONE's name and its zone, which is None if it cannot be read.
+
+    Impossible historical offsets such as +5328 are dropped.
+    """
     named = re.search(r"^TZID(?:;[^:\n]*)?:([^\n]*)$", block, re.IGNORECASE | re.MULTILINE)
     name = named[1].strip() if named is not None else ""
     rules = "\n".join(filter(None, map(_repair_observance, _OBSERVANCE.finditer(block))))

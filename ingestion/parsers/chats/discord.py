@@ -63,7 +63,7 @@ class DiscordJsonParser:
     """Parser for Discord JSON, detected by its leading "guild" and "channel" fields."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a JSON object that starts with "guild", and has "channel" and "messages"."""
         return SIGNATURE.match(data) is not None and b'"channel"' in data[:16_384] and b'"messages"' in data
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -89,6 +89,7 @@ class DiscordJsonParser:
 
 
 def _get_thread_name(export: Record) -> str:
+    """Return the exported channel's name, such as "Lisbon Climbers #general"."""
     guild = clean_name(get_str(get_record(export, "guild"), "name"))
     return format_channel_name(guild, clean_name(get_str(get_record(export, "channel"), "name")))
 
@@ -153,7 +154,7 @@ class DiscordTextParser:
     """Parser for Discord text or CSV, detected by its preamble or columns."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file starts with DiscordChatExporter's text preamble or CSV header."""
         head = decode_head(data, 2_000)
         return _PREAMBLE.match(head) is not None or _is_csv(head)
 
@@ -211,7 +212,7 @@ class DiscordPackageParser:
     """Parser for the zip, detected by its channel folders, or for one of its message files."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a zip with Discord's channel folders, or a message file from one."""
         if is_zip(data):
             return any(map(MEMBER.fullmatch, list_members(name, data)))
         return _PACKAGE_SIGNATURE.match(data) is not None
@@ -239,7 +240,7 @@ class DiscordPackageParser:
 
 
 def _load_channel_names(archive: Archive, folder: str) -> Record:
-    """Return channel names by ID."""
+    """Read the channel names by ID from the index.json in `folder`. Empty if it is missing or invalid."""
     index = f"{folder}index.json"
     if index not in archive.names():
         return {}

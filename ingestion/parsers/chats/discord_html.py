@@ -46,7 +46,7 @@ class DiscordHtmlParser:
     """Parser for Discord HTML, detected by its CSS class names."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is markup with DiscordChatExporter's CSS class for messages."""
         return data.lstrip(b"\xef\xbb\xbf \r\n")[:1] == b"<" and b"chatlog__message" in data
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -113,6 +113,7 @@ def _parse_reply(block: HtmlBlock) -> ReplyTo | None:
 
 
 def _get_thread_name(preamble: HtmlBlock) -> str:
+    """Read a name such as "Lisbon Climbers #general" from the top of the page."""
     entries = [clean_name(extract_text(entry)) for entry in preamble.find_all("preamble__entry")]
     return format_channel_name(entries[0], entries[1].rsplit(" / ", 1)[-1]) if len(entries) > 1 else "".join(entries)
 

@@ -92,4 +92,5 @@ def _iter_text(element: Any, keep_whitespace: bool) -> Iterator[str]:
 
 
 def _collapse_whitespace(text: str | None, keep_whitespace: bool) -> str:
+    """Replace each run of whitespace with one space, unless `keep_whitespace` is set. None gives ""."""
     return (text or "") if keep_whitespace else _WHITESPACE.sub(" ", text or "")

@@ -38,7 +38,7 @@ class IMessageTextParser:
     """Parser for iMessage text, detected by its timestamp format."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file starts with imessage-exporter's timestamp, and has a person's message early on."""
         head = decode_head(data, 16_384).removeprefix("\ufeff")
         return TIMESTAMP.match(head) is not None and any(map(_starts_message, TIMESTAMP.finditer(head)))
 
@@ -54,7 +54,7 @@ class IMessageHtmlParser:
     """Parser for iMessage HTML, detected by its CSS class names."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has the CSS classes "message", "timestamp" and "bubble"."""
         return all(part in data for part in (b'class="message"', b'class="timestamp"', b'class="bubble"'))
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:

@@ -101,7 +101,7 @@ class MessageCollector:
             self.skip(SkipReason.NO_TEXT)
 
     def skip(self, reason: str) -> None:
-        """Count records that are not imported.
+        """Count one record that is not imported.
 
         Args:
             reason: A `SkipReason`, or another plural noun phrase that describes the records.
@@ -133,7 +133,7 @@ def check_message_limit(name: str, messages: int) -> None:
 
 
 def _expand_block_quote(message: ExportedMessage) -> ExportedMessage:
-    """Quote everything after a leading ">>>", as Discord and Slack do."""
+    """Mark the rest of a message as a quotation from a line that starts with ">>>", as Discord and Slack do."""
     own, mark, quoted = f"\n{message.text}".partition("\n>>>")
     return message._replace(text=(own + format_quote(quoted)).strip()) if mark else message
 

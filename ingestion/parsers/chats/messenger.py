@@ -32,7 +32,7 @@ class MessengerJsonParser:
     """Parser for message_N.json and encrypted-chat exports, detected by their sender fields."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a JSON object with Messenger's keys for a thread and a sender's name."""
         return SIGNATURE.match(data) is not None and SENDER_FIELD.search(data) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -73,9 +73,10 @@ def _collect_message(collector: MessageCollector, message: Record, thread: str) 
 
 
 def _is_system_message(text: str, author: str, *, is_activity: bool) -> bool:
-    """Detect lines like "Ben named the group Cabin.", which start with the author in every language.
+    """Return whether a text is a reaction or a notice such as "Ben named the group Cabin.".
 
-    For a share, call or join (`is_activity`), the first name is enough.
+    Notices start with the author's name in every language. For a share, call or join (`is_activity`), the first name is
+    enough.
     """
     starts_with_author = text.startswith((f"{author} ", f"{author.split(' ')[0]} ") if is_activity else f"{author} ")
     return bool(author) and (starts_with_author or REACTION.fullmatch(text) is not None)
@@ -93,7 +94,7 @@ class MessengerHtmlParser:
     """Parser for message_N.html. The name matters, because pages of posts use the same CSS classes."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is named like message_1.html and has Facebook's CSS classes."""
         return HTML_FILE_NAME.search(name.replace("\\", "/")) is not None and (b"_a6-g" in data or b"_2lej" in data)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -134,7 +135,7 @@ def _iter_html_messages(name: str, page: str, collector: MessageCollector) -> It
 
 
 def _parse_html_body(body: Any) -> tuple[str, bool]:
-    """Return the text (the second part) and whether a later part holds a shared link or image."""
+    """Return the text in a message's body element, and whether a shared link or image follows it."""
     if body is None:
         return "", False
     parts = body.xpath("./div/div")

@@ -24,7 +24,7 @@ class SignalParser:
     """Parser for Signal chats, detected by the leading "date" and "sender" fields."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file starts with a JSON object whose first keys are "date" and "sender"."""
         return SIGNATURE.match(data) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:

@@ -38,7 +38,7 @@ class SlackParser:
     """Parser for a Slack zip or one of its daily files."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a zip with users.json and daily files, or a JSON list with Slack's timestamps."""
         if is_zip(data):
             members = list_members(name, data)
             has_days = any(map(DAY_FILE.fullmatch, members))

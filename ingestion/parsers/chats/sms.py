@@ -30,7 +30,7 @@ class SmsParser:
     """Parser for SMS backups, detected by the `smses` root element."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is XML with an `smses` element near its start."""
         return SIGNATURE.match(data) is not None and ROOT.search(data[:16_384]) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -59,7 +59,10 @@ class _BackupHandler:
         self._seen: dict[str, str] = {}
 
     def start(self, tag: str, attributes: dict[str, str]) -> None:
-        """Handle an opening tag: add an SMS, or begin or continue collecting an MMS."""
+        """Handle an opening tag: add an SMS, or begin or continue collecting an MMS.
+
+        Raises `ValueError` if elements are nested deeper than `MAX_DEPTH`.
+        """
         self._depth += 1
         if self._depth > MAX_DEPTH:
             raise ValueError("nested too deep")
@@ -88,7 +91,7 @@ class _BackupHandler:
             self._add(attributes, attributes.get("msg_box", ""), "\n".join(self._parts), sender)
 
     def _add(self, attributes: dict[str, str], kind: str, text: str, sender: str) -> None:
-        """Add a sent or received text to the collector, and count anything else as skipped."""
+        """Collect a text whose `kind` is `SENT` or `RECEIVED`. Count any other, empty or undated one as skipped."""
         if kind not in (RECEIVED, SENT) or not text.strip() or text == "null":
             self.collector.skip(SkipReason.NO_TEXT if kind in (RECEIVED, SENT) else SkipReason.UNSENT)
             return

@@ -39,7 +39,7 @@ class TelegramJsonParser:
     """Parser for result.json, detected by its chat types or sender IDs."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a JSON object with "messages", and Telegram's chat types or sender IDs."""
         return SIGNATURE.match(data) is not None and b'"messages"' in data and TELEGRAM_FIELDS.search(data) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -164,7 +164,7 @@ def _classify_message(message: Record) -> ItemKind:
 
 
 def _get_text(record: Record, field: str) -> str:
-    """Return a field that holds plain text or a list of text entities."""
+    """Return the text in a record's `field`, joining its pieces if it is formatted."""
     value: Any = record.get(field)
     return value if isinstance(value, str) else "".join(map(_format_entity, as_list(record.get(field))))
 
@@ -194,11 +194,14 @@ class TelegramHtmlParser:
     """Parser for messages.html, detected by its CSS classes. Each part of a long chat stands alone."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has Telegram's CSS classes for a page and a message."""
         return b'class="page_wrap"' in data[:8_192] and b'class="message ' in data
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse user messages. Only one that is marked as "joined" continues the previous sender."""
+        """Parse texts and polls, skipping service messages and media without text.
+
+        A message without a sender gets the previous one only if it has the CSS class "joined".
+        """
         collector = MessageCollector()
         zone = ZoneInfo(options.timezone)
         thread = ""
@@ -264,7 +267,10 @@ def _classify_html_message(block: HtmlBlock, sender: str) -> ItemKind:
 
 
 def _parse_html_time(date: Any, zone: ZoneInfo) -> datetime | None:
-    """Parse the timestamp in the title attribute, which has no offset before 2022."""
+    """Return the time in a date element's title in UTC, or None if it is missing or invalid.
+
+    `zone` applies to exports from before 2022, which have no offset.
+    """
     match = None if date is None else HTML_TIMESTAMP.fullmatch((date.get("title") or "").strip())
     if match is None:
         return None

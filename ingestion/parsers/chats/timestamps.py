@@ -198,7 +198,7 @@ def parse_timestamps(texts: Sequence[str], options: ParseOptions) -> list[dateti
 
 
 def _parse_named_timestamp(text: str, zone: ZoneInfo) -> datetime | None:
-    """Parse a timestamp that has a month name or is in ISO 8601."""
+    """Parse a timestamp that has a month name or is in ISO 8601 to UTC; None if invalid."""
     plain = " ".join(text.split())
     match = _NAMED_TIMESTAMP.fullmatch(plain)
     if match is None:

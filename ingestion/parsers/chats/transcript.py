@@ -115,7 +115,10 @@ def _build_items(
 def _date_turns(
     document: ParsedDocument, turns: Sequence[TextTurn], options: ParseOptions
 ) -> Iterator[datetime | None]:
-    """Yield each turn's time. One without a date takes that of the last line that is only a date, if there is one."""
+    """Yield each turn's time in UTC, or None if it has no speaker or its day is unknown.
+
+    A turn without a date takes that of the last date heading above it.
+    """
     zone = ZoneInfo(options.timezone)
     today = options.now.astimezone(zone).date()
     stamps = [turn.label.stamp if turn.label else "" for turn in turns]
@@ -145,7 +148,7 @@ def _infer_order(stamps: Sequence[str], today: date, zone: str) -> DateOrder:
 
 
 def _find_date_line(text: str, today: date) -> date | None:
-    """Return the date of the last line such as "## 1 May 2024"."""
+    """Return the date of the last line that holds only a date, such as "## 1 May 2024", or None."""
     for line in reversed(text.splitlines()):
         leading = parse_leading_date(line, today) if any(map(str.isdigit, line)) else None
         if leading and not line[leading[1] :].strip(" \t#*_=-.:"):

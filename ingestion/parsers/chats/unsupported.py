@@ -21,7 +21,7 @@ class UnsupportedHtmlChatParser:
     """Rejects an HTML chat that would otherwise be parsed as an article."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether an uploaded page is named like "messages.html", or has over three message elements."""
         if not is_html(name, data) or name.lower().startswith(("http://", "https://")):
             return False
         has_chat_name = HTML_FILE_NAME.search(name.replace("\\", "/")) is not None
@@ -48,5 +48,5 @@ class UnsupportedTextChatParser(UnsupportedHtmlChatParser):
 
     @override
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether a text file is named like an export from WhatsApp, LINE or KakaoTalk."""
         return get_suffix(name) in TEXT_SUFFIXES and TEXT_FILE_NAME.search(name.replace("\\", "/")) is not None

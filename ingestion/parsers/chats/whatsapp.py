@@ -73,7 +73,7 @@ class WhatsAppParser:
     """Parser for a WhatsApp text export, detected by its timestamps, or for a zip that holds one."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a chat with WhatsApp's timestamps, or a zip with WhatsApp's file names."""
         if is_zip(data):
             texts = (member for member in list_members(name, data) if member.lower().endswith(".txt"))
             return any(map(patterns.FILE_NAME.search, (name, *texts)))
@@ -116,7 +116,10 @@ class WhatsAppParser:
 
 
 def _find_headers(text: str) -> list[re.Match[str]]:
-    """Find message headers. One phone uses one format, so another counts only if a speaker follows it."""
+    """Find the timestamps that start messages.
+
+    One phone uses one format, so a format other than the first counts only if an author's name follows.
+    """
     pattern = TIME_FIRST if TIME_FIRST.match(text.lstrip(PADDING)) else HEADER
     matches = list(pattern.finditer(text))
     usual = _get_header_format(matches[0]) if matches else None
@@ -164,10 +167,11 @@ class _Chat:
 
     @property
     def message_count(self) -> int:
+        """The number of message headers, including those of notices and media."""
         return len(self._headers)
 
     def parse_items(self) -> tuple[list[Item], Counter[str]]:
-        """Return the items and the counts of what was skipped."""
+        """Return an item for each message with words of its author, and the counts of what was skipped, by reason."""
         self._headers = self._drop_dates_in_messages()
         order = _infer_order(self._text, self._headers, self._options)
         messages = _extend_colon_names(self._text, list(self._iter_lines()))
@@ -204,7 +208,7 @@ class _Chat:
         return items, skipped
 
     def _drop_dates_in_messages(self) -> list[re.Match[str]]:
-        """Return the headers without lines that somebody typed, such as "14/03/2026 18:00 - 20:00"."""
+        """Return the headers, except lines of a message that only look like one, such as "14/03/2026 18:00 - 20:00"."""
         text = self._text
         headers = self._headers
         parsed = (_parse_author(text, header.end(), len(text)) for header in headers)
@@ -230,7 +234,9 @@ class _Chat:
     def _is_typed(
         self, number: int, author: str, previous: re.Match[str], following: datetime | None, order: DateOrder
     ) -> bool:
-        """Return whether a header without a regular author continues the `previous` message.
+        """Return whether the header at index `number` is really a line of the `previous` message.
+
+        Its `author` is empty or occurs only once. `following` is the time of the next message by an author who recurs.
 
         A real notice is one line, punctuated like the other headers and dated between its neighbours. An earlier date
         with an author may be a pasted message, which must stay that author's.
@@ -254,13 +260,19 @@ class _Chat:
         return bool(rest) or is_late or is_misdated or _get_punctuation(header) != _get_punctuation(previous)
 
     def _parse_time(self, header: re.Match[str], order: DateOrder) -> datetime | None:
-        """Parse a timestamp, falling back to the other order for concatenated exports of two phones."""
+        """Return a header's time in UTC, or None if it is invalid.
+
+        If the date does not fit `order`, day and month are swapped, since a file may join the exports of two phones.
+        """
         numbers = get_date_parts(header)
         day = build_date(numbers, order) or build_date(numbers, "mdy" if order == "dmy" else "dmy")
         return combine_date_and_time(header, day, self._zone)
 
     def _iter_lines(self) -> Iterator[_Line]:
-        """Yield all but the notices, which are one line without an author, picking up the group's name on the way."""
+        """Yield each message's author and position, skipping notices, which are one line without an author.
+
+        In an iPhone export, this also names an unnamed thread after the sender of the encryption notice.
+        """
         for number, header in enumerate(self._headers):
             is_last = number + 1 == len(self._headers)
             end = len(self._text) if is_last else self._headers[number + 1].start()
@@ -370,7 +382,10 @@ def _extend_colon_names(text: str, lines: list[_Line]) -> Iterator[_Line]:
 
 
 def _drop_group_notices(text: str, lines: list[_Line]) -> Iterator[_Line]:
-    """Drop notices sent under the group's name. In a two-person chat, that name is a real author."""
+    """Yield the messages except encryption notices and, in a group, everything sent under the group's name.
+
+    That name is the sender of the notice, which in a two-person chat is a real author.
+    """
     notices = [patterns.NOTICE_MESSAGE.match(text, line.start, line.end) is not None for line in lines]
     groups = {line.author for line, is_notice in zip(lines, notices, strict=True) if is_notice}
     is_group = len({line.author for line in lines if line.author} - groups) > 1
@@ -430,7 +445,10 @@ def _is_chat(name: str, data: bytes) -> bool:
 
 
 def _find_chat_member(archive: Archive) -> str:
-    """Return `_chat.txt`, the text file named after WhatsApp, or the only text file."""
+    """Return the path of `_chat.txt`, the text file named after WhatsApp, or the only text file.
+
+    Raises `RejectedInputError` if there is none.
+    """
     texts = archive.find(".txt")
     named = [member for member in texts if patterns.FILE_NAME.search(member)] or (texts if len(texts) == 1 else [])
     if not named:

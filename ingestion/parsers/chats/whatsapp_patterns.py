@@ -131,7 +131,7 @@ _PADDING = f" .\u3002\t\r\n{INVISIBLE_CHARS}"
 
 
 def is_placeholder(text: str) -> bool:
-    """Return whether text stands for a deleted message or missed call in one of the other languages.
+    """Return whether text stands for a deleted message or missed call in a language that `SYSTEM_TEXT` lacks.
 
     Android does not mark generated text, so only the wording identifies it.
     """

@@ -28,7 +28,10 @@ class ZoomReply(NamedTuple):
 
 
 def read_reply(message: str, earlier: Container[str]) -> ZoomReply | None:
-    """Read a header such as 'Replying to "Anything I should kn..."'. `earlier` holds the messages before this one."""
+    """Read a header such as 'Replying to "Anything I should kn..."', or return None if the message has none.
+
+    `earlier` holds the messages before this one.
+    """
     match = _CUT_REPLY.match(message) or _REPLY.match(message) or _UNSPACED_REPLY.match(message)
     return ZoomReply(match["quote"], match.end()) if match and _is_generated(match, earlier) else None
 

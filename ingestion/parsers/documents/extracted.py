@@ -34,7 +34,7 @@ def build_extracted_document(
 
 
 def parse_assistant_chat(name: str, media_type: str, text: bytes, options: ParseOptions) -> ParsedDocument | None:
-    """Parse UTF-8 text if it is a chat with an assistant.
+    """Parse UTF-8 text as a chat with an assistant, or return None if it is not one.
 
     Args:
         name: The name of the uploaded file.

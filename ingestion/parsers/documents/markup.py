@@ -139,7 +139,10 @@ def sanitize_html(name: str, text: str, extra_attributes: frozenset[str] = froze
 
 
 def _rewrite_tag(page: str, text: str, tag_start: re.Match[str], extra_attributes: frozenset[str]) -> tuple[str, int]:
-    """Return the sanitised tag and its end offset in `text`."""
+    """Return the tag at `tag_start` with only the allowed attributes, and its end offset in `text`.
+
+    Raises `RejectedInputError`, naming the file `page`, if the tag has too many attributes.
+    """
     kept: list[str] = []
     position = tag_start.end()
     count = 0
@@ -169,7 +172,10 @@ def _rewrite_tag(page: str, text: str, tag_start: re.Match[str], extra_attribute
 
 
 def _read_raw_text(text: str, position: int, name: str, tag: str) -> tuple[str, int]:
-    """Return a raw-text element's content and end offset. Only titles and JSON-LD are kept."""
+    """Return the escaped content of an element such as a script, from `position`, and the offset at which it ends.
+
+    The content is "" unless it is a title or JSON-LD. `name` is the element's name, and `tag` its opening tag.
+    """
     close = re.compile(f"</{name}", re.IGNORECASE).search(text, position)
     end = close.start() if close is not None else len(text)
     if name == "title":

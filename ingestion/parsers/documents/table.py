@@ -53,7 +53,7 @@ class TableParser:
     """Fallback parser for .csv and .tsv files that are not a known export."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is named .csv or .tsv."""
         return get_suffix(name) in (".csv", ".tsv")
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -180,6 +180,7 @@ def _format_answer(column: str, cell: str) -> str:
 
 
 def _detect_dialect(text: str) -> type[csv.Dialect] | str:
+    """Guess a table's delimiter and quoting from its start, falling back to Excel's."""
     try:
         return csv.Sniffer().sniff(text[:20_000], delimiters=",;\t|")
     except csv.Error:
@@ -187,7 +188,10 @@ def _detect_dialect(text: str) -> type[csv.Dialect] | str:
 
 
 def is_form(header: Cells) -> bool:
-    """Return whether any column is a question or a possessive such as "Your diet", or rows are signed and dated."""
+    """Return whether the columns are those of a form's responses.
+
+    One must be a question or a possessive such as "Your diet", or there must be both a name and a submission time.
+    """
     is_export = any(map(_SUBMITTED_COLUMN.fullmatch, header)) and any(map(_RESPONDENT_COLUMN.fullmatch, header))
     return is_export or any(cell.endswith("?") or _POSSESSIVE.search(cell) for cell in header)
 

@@ -27,7 +27,7 @@ class TextParser:
     """Parser for text and Markdown files, detected by their extension."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has a text or Markdown extension, or is a .log file of an IRC chat."""
         if get_suffix(name) == ".log":  # The logs of programs, which folders and archives hold, are nobody's notes.
             return _IRC_MESSAGE.search(data, 0, _SAMPLE_BYTES) is not None
         return get_suffix(name) in MARKDOWN_SUFFIXES | TEXT_SUFFIXES
@@ -42,7 +42,7 @@ class TextParser:
             )
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Decode the file and read the date in its header, if any."""
+        """Decode the file and read any date in its header. Raise `RejectedInputError` if it is binary or blank."""
         self.validate(name, data)
         text, is_verbatim = decode_text(name, data)
         if not text.strip("\ufeff\ufffd \t\r\n\f\v"):
@@ -91,7 +91,7 @@ def decode_head(data: bytes, size: int) -> str:
 
 
 def _detect_wide_encoding(data: bytes) -> str | None:
-    """Detect UTF-32 or UTF-16 by byte order mark, or UTF-16 by its alternating zeros."""
+    """Return the codec of UTF-32 or UTF-16 data, known by its byte order mark or alternating zeros, or else None."""
     if data.startswith(UTF32_BOMS):  # First, because the UTF-32 LE mark starts with the UTF-16 LE mark.
         return "utf-32"
     if data.startswith(UTF16_BOMS):
@@ -127,7 +127,10 @@ def _decode_legacy(name: str, data: bytes) -> str:
 
 
 def _score_decoding(text: str) -> float:
-    """Score how plausible the non-ASCII characters are. A capital after a lower-case letter is not."""
+    """Score a decoding: 1 for each plausible non-ASCII character, and -1 for each other one.
+
+    Letters and common punctuation are plausible, except a capital after a lower-case letter.
+    """
     score = 0.0
     before = " "
     for char in text[:_SAMPLE_BYTES]:

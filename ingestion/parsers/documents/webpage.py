@@ -51,7 +51,7 @@ class WebPageParser:
     """Parser for saved or fetched HTML pages. A fetched page's `name` is its URL."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is HTML, judging by its first tags, URL or extension."""
         return is_html(name, data)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -137,7 +137,7 @@ def _is_url(text: str) -> bool:
 
 
 def _simplify_tree(tree: Any) -> None:
-    """Remove navigation and emphasis, and mark quotations in the text itself."""
+    """Remove navigation, footers, comments and emphasis in place, and mark quotations with ">" or quotation marks."""
     unwanted = tree.xpath(f"{_BOILERPLATE} | {_COMMENTS} | {_SITE_AUTHOR}")
     removable = [element for element in unwanted if element.getparent() is not None]
     for element in removable:
@@ -159,7 +159,10 @@ def _simplify_tree(tree: Any) -> None:
 
 
 def _wrap_in_article(tree: Any) -> None:
-    """Add a main container if there is none; without one, trafilatura drops headings and lists."""
+    """Wrap the body's content in an `article`, in place, if the page has headings but no main container.
+
+    Without one, trafilatura drops headings and lists.
+    """
     body = tree.find("body")
     if body is None or tree.xpath(_MAIN) or not body.xpath("(. | * | */*)[h1 | h2 | h3]"):
         return
@@ -172,7 +175,10 @@ def _wrap_in_article(tree: Any) -> None:
 
 
 def _extract_main_text(name: str, tree: Any, options: ParseOptions) -> Any:
-    """Return trafilatura's `Document`, rejecting the page on any error."""
+    """Simplify `tree` in place, and return its main text, title, author and date as trafilatura's `Document`.
+
+    Raises `RejectedInputError` if the page has too many elements, cannot be read or has no main text.
+    """
     count = sum(1 for _ in tree.iter())
     if count > _MAX_ELEMENTS:
         raise RejectedInputError(

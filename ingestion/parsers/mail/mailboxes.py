@@ -34,14 +34,17 @@ def split_mailbox(mailbox: BinaryIO, max_bytes: int) -> Iterator[bytes]:
 
 
 def _truncate(mail: bytes, limit: int) -> bytes:
-    """Cut a long mail and mark it for the report. It must end with a line break, or the next mail would join it."""
+    """Cut a mail that is over `limit` bytes, and add `TRUNCATED_HEADER` so that the loss is reported.
+
+    It must end with a line break, or the next mail would join it.
+    """
     if len(mail) <= limit:
         return mail
     return mail.replace(b"\n", f"\n{TRUNCATED_HEADER}: yes\n".encode(), 1)[: limit - 1] + b"\n"
 
 
 def _iter_messages(mailbox: BinaryIO) -> Iterator[bytes]:
-    """Yield each message including its envelope line."""
+    """Yield each message with the "From " line that starts it. One over `_MAX_MESSAGE_BYTES` loses its middle."""
     rest = b""
     while block := mailbox.read(_BLOCK_BYTES):
         rest += block
@@ -55,7 +58,10 @@ def _iter_messages(mailbox: BinaryIO) -> Iterator[bytes]:
 
 
 def _find_envelopes(data: bytes) -> Iterator[int]:
-    """Yield envelope offsets. Prefiltering with `find` is ten times faster than the regex alone."""
+    """Yield the offset of each "From " line that starts a message.
+
+    Prefiltering with `find` is ten times faster than the regex alone.
+    """
     offset = data.find(b"From ")
     while offset >= 0:
         if ENVELOPE.match(data, offset):

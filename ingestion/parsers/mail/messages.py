@@ -74,7 +74,10 @@ class EmailParser:
     """Parser for emails, detected by transport headers, or by any headers plus an email extension."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is an Outlook message, or starts with an email's headers.
+
+        Unless it has an email extension, one of them must be a transport header such as Message-ID.
+        """
         if is_outlook(name, data):
             return True
         head = _unwrap_emlx(data[:SNIFF_BYTES]).lstrip(b"\xef\xbb\xbf \t\r\n")
@@ -227,6 +230,7 @@ class _RawHeaders(Compat32):
 
     @override
     def header_fetch_parse(self, name: str, value: str) -> str:
+        """Return a header's value with its raw bytes decoded as UTF-8."""
         return value.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
 
 

@@ -100,11 +100,15 @@ class _Fields:
             return stream.read()
 
     def read_sent_time(self) -> datetime | None:
+        """Return when the email was sent, in UTC, or None if the file does not say."""
         ticks = self._read_number(_SENT)
         return _EPOCH + timedelta(microseconds=min(ticks // 10, 2**57)) if ticks else None
 
     def _read_number(self, wanted: int) -> int:
-        """Read a numeric property, or 0. They are 16-byte (tag, value) entries after a 32-byte header."""
+        """Read the numeric property with the tag `wanted`, or 0 if it is missing.
+
+        Such properties are 16-byte (tag, value) entries after a 32-byte header.
+        """
         stream = self.read_stream(_PROPERTIES)[32:]
         for tag, value in struct.iter_unpack("<I4xQ", stream[: len(stream) // 16 * 16]):
             if tag >> 16 == wanted:
@@ -112,6 +116,7 @@ class _Fields:
         return 0
 
     def iter_attachment_names(self) -> Iterator[str]:
+        """Yield the names of the first `_MAX_ATTACHMENTS` attachments."""
         folders = {path[0] for path in self._container.listdir() if path[0].startswith("__attach")}
         for folder in sorted(folders)[:_MAX_ATTACHMENTS]:
             if name := self.read_text("3707", f"{folder}/") or self.read_text("3001", f"{folder}/"):
@@ -178,6 +183,7 @@ def _format_sender(fields: _Fields) -> str:
 
 
 def _build_part(content: bytes, media_type: str) -> Mail:
+    """Wrap content in a base64-encoded MIME part."""
     part = Mail()
     part["Content-Type"] = media_type
     part["Content-Transfer-Encoding"] = "base64"

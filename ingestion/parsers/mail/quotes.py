@@ -133,7 +133,7 @@ class _Body(NamedTuple):
     context: EmailContext
 
     def find_attribution(self, end: int) -> int | None:
-        """Return the first line of the "On ... wrote:" attribution that ends at line `end`, or None."""
+        """Return the index of the first line of the "On ... wrote:" attribution that ends at line `end`, or None."""
         if not self.lines[end].endswith(":"):
             return end if self._is_attribution_without_colon(end) else None
 
@@ -152,7 +152,10 @@ class _Body(NamedTuple):
         return start if self._has_enough_signals(signals, start, end) else None
 
     def split_header(self) -> tuple[str, int]:
-        """Return the words that say who wrote a quoted email, and the line at which its text starts."""
+        """Return the words that say who wrote a quoted email, and the index of the line at which its text starts.
+
+        Without a header or an "On ... wrote:" line at the top, return ("", 0).
+        """
         for index, line in enumerate(self.lines[:_MAX_HEADER_LINES]):
             if self.is_header(index):
                 end = index
@@ -170,7 +173,10 @@ class _Body(NamedTuple):
         return any(name and name <= _tokenize(text) for name in self.names[:1])
 
     def _find_signals(self, text: str) -> frozenset[str]:
-        """Return which parts of an attribution the text contains."""
+        """Return which parts of an "On ... wrote:" line the text contains.
+
+        They are "day", "clock", a participant's "name", an email "address", and "bracket" for an address after "<".
+        """
         match = {
             "day": _DATE.search(text),
             "clock": _TIME.search(text),
@@ -181,7 +187,11 @@ class _Body(NamedTuple):
         return frozenset(signal for signal, present in match.items() if present)
 
     def _has_enough_signals(self, signals: frozenset[str], start: int, end: int) -> bool:
-        """Return whether the signals in lines `start` to `end` suffice to take them for an attribution."""
+        """Return whether lines `start` to `end` introduce a quoted email, given their result of `_find_signals`.
+
+        Above quoted lines, a time or a person is enough. Otherwise it usually takes both, and more if the email is no
+        reply.
+        """
         when = signals & {"day", "clock"}
         who = signals & {"name", "address"}
         if self.is_quoted_below(end):
@@ -242,7 +252,11 @@ class _Body(NamedTuple):
         return below is not None and self.quoted[below]
 
     def is_header(self, index: int) -> bool:
-        """Return whether another email's header block starts at this line."""
+        """Return whether a quoted email's header fields start at this line.
+
+        They are known by their values, such as people, a timestamp and this email's subject, since labels are
+        translated.
+        """
         fields = list(self._iter_field_values(index))
         if len(fields) < 2:
             return False
@@ -274,7 +288,10 @@ class _Body(NamedTuple):
         return bool(self.context.subject) and _normalize_subject(value) == self.context.subject
 
     def is_lotus_header(self, index: int) -> bool:
-        """Detect "Ben Hall ---13.06.2026 20:01---", or a name followed by a timestamp and fields."""
+        """Return whether Lotus Notes' header of a quoted email starts at this line.
+
+        It is "Ben Hall ---13.06.2026 20:01---", or a name with a timestamp and this email's subject below it.
+        """
         within = self.lines[index][:_MAX_HEADER_LENGTH].split("---", 2)
         if len(within) > 2:
             return bool(within[0].strip()) and _is_timestamp(within[1])
@@ -300,7 +317,7 @@ class _Body(NamedTuple):
             yield value
 
     def is_divider(self, index: int) -> bool:
-        """Return whether this line is a client's divider above another email."""
+        """Return whether this line is a rule or a title like "-----Original Message-----" above a quoted email."""
         line = self.lines[index]
         following = range(index + 1, min(index + 4, len(self.lines)))
         below = next((number for number in following if self.lines[number]), index)
@@ -351,7 +368,10 @@ def _flag_quoted_lines(lines: Sequence[str]) -> list[bool]:
 
 
 def _rewind_introduction(lines: Sequence[str], end: int) -> int:
-    """Move `end` back over a rule and a short line that only introduces the quoted email."""
+    """Return the line index `end`, moved back over what only introduces the quoted email that starts there.
+
+    That is blank lines, rules, and one short line such as "Begin forwarded message:".
+    """
     index = end
     while index > 0 and (not lines[index - 1] or _RULE.fullmatch(lines[index - 1])):
         index -= 1
@@ -366,7 +386,10 @@ def _normalize_subject(subject: str) -> str:
 
 
 def _join_new_lines(lines: Sequence[str], marked: Sequence[bool], headers: Iterable[int], end: int) -> str:
-    """Join the lines before `end`, without the attributions at `headers` and without trailing quoted lines."""
+    """Join the lines before `end`, without those at the indexes `headers` and without trailing quoted lines.
+
+    `marked` says which lines are quoted. They get a ">" if they lack one.
+    """
     dropped = set(headers)
     kept: list[str] = []
     for index, line in enumerate(lines[:end]):

@@ -23,7 +23,7 @@ class PictureParser:
     """Parser for scans, photos and screenshots of printed text."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has a picture's extension."""
         return get_suffix(name) in PICTURE_SUFFIXES
 
     def validate(self, name: str, data: bytes) -> None:
@@ -50,7 +50,7 @@ class VoiceNoteParser:
     """Parser for recordings of one person."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has an audio extension."""
         return get_suffix(name) in AUDIO_SUFFIXES
 
     def validate(self, name: str, data: bytes) -> None:
@@ -64,6 +64,7 @@ class VoiceNoteParser:
         """Transcribe the recording. The first one with speech downloads the model.
 
         Whisper does not tell speakers apart, so more than five minutes of speech, probably a meeting, has no author.
+        Raises `RejectedInputError` if there is no speech or the download fails.
         """
         seconds = run_sandboxed(name, "media.speech:measure_speech", data, {"name": name}, _build_limits(120))
         if not seconds:

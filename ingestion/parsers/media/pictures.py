@@ -31,7 +31,7 @@ def read_picture(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _flatten(image: Image.Image) -> Image.Image:
-    """Return the picture upright, in grey, on white."""
+    """Return the picture upright and in greyscale, on a white background, and shrunk to fit `MAX_SIDE_PIXELS`."""
     upright = ImageOps.exif_transpose(image).convert("RGBA")
     upright.thumbnail((MAX_SIDE_PIXELS, MAX_SIDE_PIXELS))
     return Image.alpha_composite(Image.new("RGBA", upright.size, "white"), upright).convert("L")

@@ -77,6 +77,7 @@ def _assign_weights(spec: Any, tensors: dict[str, Any]) -> None:
         target.bias = np.concatenate([tensors.get(f"{name}.bias", no_bias) for name in names])
 
     def assign_norm(target: Any, name: str) -> None:
+        """Give a normalisation layer the weight and bias of the named one."""
         target.gamma = tensors[f"{name}.weight"]
         target.beta = tensors[f"{name}.bias"]
 

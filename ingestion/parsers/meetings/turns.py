@@ -26,7 +26,7 @@ _CHANGE_MARK = re.compile(r">>|^[-\u2013\u2014]", re.MULTILINE)
 def build_meeting_document(
     name: str, media_type: str, turns: Iterable[SpokenTurn], options: ParseOptions
 ) -> ParsedDocument:
-    """Join each speaker's consecutive turns into one item, because captions break in mid-sentence.
+    """Build a transcript with one item for each speaker's consecutive turns, since captions break in mid-sentence.
 
     Args:
         name: The name of the uploaded file.
@@ -62,7 +62,7 @@ class MeetingJsonParser:
     """Parser for lists of a speaker and a text, as from Teams, Fireflies, AssemblyAI and WhisperX."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether a .json file lists at least one turn with both a speaker and a text."""
         if get_suffix(name) != ".json" or not _SPEAKER_KEY.search(decode_head(data, _SNIFF_BYTES)):
             return False
         return any(turn.speaker and turn.text for turn in _read_json_turns(data))
@@ -102,7 +102,7 @@ class CaptionParser:
     """Parser for the transcripts that Teams, Zoom, Meet, Webex and others save as captions."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is named .vtt, .srt or .sbv, or starts like WebVTT or SubRip."""
         return get_suffix(name) in (".vtt", ".srt", ".sbv") or _SIGNATURE.match(decode_head(data, 200)) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:

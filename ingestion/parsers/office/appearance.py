@@ -31,7 +31,10 @@ class UnreadableConstructError(Exception):
 
 
 def decode_symbols(text: str, font: str) -> str:
-    """Return what a font draws. Symbol fonts store their codes as Latin-1, or from U+F000 on."""
+    """Convert text in a symbol font such as Wingdings to the Unicode characters that it shows. Other text stays.
+
+    Such fonts store their codes as Latin-1, or from U+F000 on. An unknown symbol becomes U+FFFD.
+    """
     if font not in SYMBOL_FONTS:
         return text
     decoded = ""
@@ -51,7 +54,7 @@ class Display:
         self._last_omission = ""
 
     def show(self, text: str | None, omission: str = "", position: str = "", font: str = "") -> str:
-        """Return the plain text of a run.
+        """Return a run of formatted text as plain text, or return "" and count it in `skipped` if it is left out.
 
         Args:
             omission: Why the run is left out, if it is. Consecutive runs with the same reason count once.

@@ -53,7 +53,7 @@ _NORMALIZERS = {
 
 
 def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
-    """Convert the file called `options["name"]`.
+    """Extract the visible text or cells of the office file called `options["name"]`.
 
     Returns:
         "sheets" (each a title and rows of cells) for a spreadsheet, or else "text"; and "skipped", counts by reason.
@@ -192,10 +192,14 @@ class _TextRenderer:
         return [[texts.get((row, column), "") for column in sorted(columns)] for row in sorted(rows)]
 
     def _render_inlines(self, inlines: Sequence[anydoc.Inline] | None) -> str:
+        """Join the text of inline elements, replacing non-breaking hyphens with plain ones."""
         return "".join(map(self._render_inline, inlines or ())).replace("\N{NON-BREAKING HYPHEN}", "-")
 
     def _render_inline(self, inline: anydoc.Inline) -> str:
-        """Return an inline element's text. Pictures and struck-out text give "", and count as skipped."""
+        """Return an inline element's text, and record a footnote that it refers to in `cited_notes`.
+
+        Pictures and struck-out text give "", and count as skipped.
+        """
         if inline.kind == "image" or (inline.style and inline.style.strike):
             self.skipped["Pictures" if inline.kind == "image" else STRUCK] += 1
             return ""

@@ -136,7 +136,10 @@ def _find_box_bullets(package: OfficePackage) -> dict[tuple[str, str], str]:
 
 
 def _finish_paragraph(properties: Element, styles: dict[str, Element], bullets: dict[tuple[str, str], str]) -> None:
-    """Join a paragraph whose mark is gone to the next one, or else write out its check box."""
+    """Join a paragraph to the next one, in place, if the break between them is deleted or hidden.
+
+    Otherwise, if its bullet is one of the check boxes in `bullets`, put that before its text.
+    """
     paragraph = properties.getparent()
     chain = [paragraph, *_list_inherited(read(properties, "w:pStyle/@w:val"), styles)]
     list_id = _read_nearest(chain, "w:pPr/w:numPr/w:numId/@w:val")
@@ -215,13 +218,19 @@ def _tick_boxes(sheet: Element, related: dict[str, Element]) -> None:
 
 
 def _read_font(font: Element) -> tuple[str, str, str]:
-    """Return a font's (omission, position, name), as `Display.show` takes them."""
+    """Return why text in a font is left out, whether it is "superscript" or "subscript", and the font's name.
+
+    These are the arguments of `Display.show`, and each may be "". Struck-out text is left out.
+    """
     omission = STRUCK if select(font, _STRIKE) else ""
     return omission, read(font, "x:vertAlign/@val"), read(font, "(x:name|x:rFont)/@val")
 
 
 def _read_cell_fonts(package: OfficePackage, *, has_backdrop: bool) -> dict[int, tuple[str, str, str]]:
-    """Return the (omission, position, font name) for `Display.show`, by the number of each cell style."""
+    """Return the (omission, position, font name) for `Display.show`, by the number of each cell style.
+
+    White text in an unfilled cell is left out, unless `has_backdrop` says that a picture or colour may be behind it.
+    """
     fonts = dict(enumerate(package.select("/x:styleSheet/x:fonts//x:font")))
     by_style: dict[int, tuple[str, str, str]] = {}
     for number, style in enumerate(package.select("/*/x:cellXfs/x:xf")):

@@ -87,7 +87,7 @@ class OfficePackage:
         return related
 
     def leave_out(self, reason: str, elements: list[Element]) -> None:
-        """Empty the elements, and count those that had text."""
+        """Empty the elements in place, and count those that had text under `reason` in `display.skipped`."""
         for element in elements:
             self.display.skipped[reason] += bool(read(element, ".").strip())
             element.clear(keep_tail=True)

@@ -32,7 +32,7 @@ class OfficeParser:
     """Parser for word processor files, presentations and spreadsheets."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has an office extension, or has the content of RTF, Word, Excel or PowerPoint."""
         if get_suffix(name) in OFFICE_SUFFIXES or data.startswith(b"{\\rtf"):
             return True
         return is_zip(data) and not _MAIN_PARTS.isdisjoint(list_members(name, data))

@@ -63,7 +63,10 @@ def normalize_rtf(data: bytes, display: appearance.Display) -> bytes:
 
 
 def _show_token(token: re.Match[str], state: dict[str, str], display: appearance.Display) -> str:
-    """Return the RTF that replaces a token, given the formatting of its group."""
+    """Return the RTF for what a token shows in the formatting `state`: "" if it is hidden, deleted or struck out.
+
+    Raises `UnreadableConstructError` for white text, check boxes and symbols.
+    """
     omission = next(filter(None, map(state.get, _OMISSIONS)), "")
     if token["byte"]:
         text = chr(int(token["byte"], 16))

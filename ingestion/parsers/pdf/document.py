@@ -68,13 +68,18 @@ def _read_day(document: Any, field: bytes) -> str:
 
 
 def _read_metadata(document: Any, field: bytes) -> str:
+    """Return a metadata field such as b"Author", or "" if it is missing or too long."""
     buffer = create_string_buffer(128)
     pdfium.FPDF_GetMetaText(document, field, buffer, len(buffer))
     return buffer.raw.decode("utf-16-le", "replace").strip("\x00")
 
 
 def _open_document(data: bytes, name: str) -> Any:
-    """Open a document, which `data` must outlive. Files with only an owner password open normally."""
+    """Initialise PDFium and return the document's handle, which `data` must outlive.
+
+    Raises `SandboxRejectionError` if it is damaged or needs a password. Files with only an owner password open
+    normally.
+    """
     no_fonts = (POINTER(c_char) * 1)()  # text is measured alike on every machine, whatever fonts it has
     pdfium.FPDF_InitLibraryWithConfig(pdfium.FPDF_LIBRARY_CONFIG(version=2, m_pUserFontPaths=no_fonts))
     document = pdfium.FPDF_LoadMemDocument64(data, len(data), None)
@@ -86,7 +91,10 @@ def _open_document(data: bytes, name: str) -> Any:
 
 
 def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Row], str]]:
-    """Return each page's rows and rotated text."""
+    """Return each page's rows and rotated text, which are empty for a damaged page.
+
+    Raises `SandboxRejectionError` if there are too many pages or characters, or no page can be read.
+    """
     name = options["name"]
     budget = CharacterBudget(options["limit_chars"])
     count = pdfium.FPDF_GetPageCount(document)
@@ -117,7 +125,10 @@ def _open_form(document: Any) -> Any:
 
 
 def _extract_page(document: Any, form: Any, number: int, budget: CharacterBudget) -> tuple[list[Row], str] | None:
-    """Return a page's rows and rotated text, or None if it is damaged."""
+    """Return a page's rows, including form values, and its rotated text, or None if it is damaged.
+
+    `number` counts from 0. The page's characters are deducted from `budget`.
+    """
     page = pdfium.FPDF_LoadPage(document, number)
     if not page:
         return None
@@ -162,7 +173,10 @@ def _check_text_layer(texts: list[str], name: str, has_ocr: bool) -> None:
 
 
 def _join_pages(texts: list[str], words: set[str]) -> dict[str, Any]:
-    """Return the joined "text" and the byte ranges of its "pages". A sentence may continue across pages."""
+    """Return the joined "text" and the byte ranges of its "pages". A sentence may continue across pages.
+
+    `words` is the document's vocabulary, which decides whether a hyphen at the end of a page is kept.
+    """
     parts: list[str] = []
     ranges: list[tuple[int, int]] = []
     position = 0

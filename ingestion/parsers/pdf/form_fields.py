@@ -103,7 +103,7 @@ def _iter_selected_options(form: Any, annotation: Any) -> Iterator[str]:
 
 
 def _get_label(form: Any, annotation: Any) -> str:
-    """Return the field's tooltip, or its name if that is meaningful ("favourite_food")."""
+    """Return the field's tooltip, or else its name as words ("favourite food"). A default such as "Text1" gives ""."""
     tooltip = _read_string(pdfium.FPDFAnnot_GetFormFieldAlternateName, form, annotation)
     if label := normalize_chars(tooltip).strip(_FILLER):
         return label
@@ -180,7 +180,10 @@ def _find_printed_label(field: FieldValue, rows: Sequence[list[WordGroup]]) -> t
 
 
 def _measure_label_distance(group: WordGroup, field: FieldValue) -> float | None:
-    """Return the distance to the field, or None if the text cannot be its label."""
+    """Return the horizontal distance from a text to a field in points, or None if it cannot be the field's label.
+
+    A label starts left of its field, or is close to either side of a checkbox.
+    """
     if not field.is_box:
         return field.x0 - group.x0 if group.x0 < field.x0 else None
     distance = max(group.x0 - field.x1, field.x0 - group.x1)

@@ -88,7 +88,10 @@ def _join_row(row: Row) -> WordGroup:
 
 
 def _find_gutters(rows: Sequence[Row], index: int, full_width: _Gap) -> tuple[int, list[_Gap]]:
-    """Return the end and gutters of the longest run of rows from `index` that share gutters."""
+    """Find the longest run of rows from `index` that share gutters, the empty strips between columns.
+
+    Return its exclusive end and its gutters within `full_width`, or (`index`, []) if there is no such run.
+    """
     gaps = [full_width]
     end = index
     found: list[_Gap] = []
@@ -124,7 +127,10 @@ def _narrow_gap(gap: _Gap, row: Row, min_width: float) -> list[_Gap]:
 
 
 def _split_block(rows: Sequence[Row], gaps: list[_Gap], depth: int) -> list[Block]:
-    """Read a block with gutters as either columns or a table."""
+    """Divide rows at the vertical `gaps`, and return them as blocks in reading order.
+
+    Columns of prose, or whose lines do not line up, are read one after another. Others are read row by row, as a table.
+    """
     cuts = sorted((gap.x0 + gap.x1) / 2 for gap in gaps)
     grid = [_split_cells(row, cuts) for row in rows]
     columns = [[cells[number] for cells in grid if cells[number]] for number in range(len(cuts) + 1)]
@@ -153,7 +159,7 @@ def _is_label_column(grid: Sequence[Sequence[Row]], column: int) -> bool:
 
 
 def _split_labelled_rows(grid: Sequence[Sequence[Row]], depth: int) -> Iterator[Block]:
-    """Yield labelled lines as table rows and the lines between them as text."""
+    """Yield the rows with several filled cells, such as a date and a job, as table rows, and the rest as text."""
     for is_shared, group in groupby(grid, lambda cells: sum(map(bool, cells)) > 1):
         if is_shared:
             yield TableRows(tuple(join_cells(_list_cell_texts(cells)) for cells in group))
@@ -181,7 +187,10 @@ def _list_cell_texts(cells: Sequence[Row]) -> list[str]:
 
 
 def _has_unaligned_baselines(grid: Sequence[Sequence[Row]]) -> bool:
-    """Return whether lines are adjacent by chance, as with a sidebar. Table cells are aligned."""
+    """Return whether the columns' baselines are out of step in at least half of the rows that they share.
+
+    Such lines are adjacent by chance, as with a sidebar. Table cells are aligned.
+    """
     pairs = [_list_cell_starts(cells) for cells in grid]
     offsets = [(pair[-1].y - pair[0].y) / max(group.size for group in pair) for pair in pairs if len(pair) > 1]
     usual = median(offsets) if offsets else 0.0

@@ -66,7 +66,10 @@ def _strip_page(rows: list[Row], positions: _Positions, number: int, count: int)
 
 
 def _count_margin_rows(rows: list[Row], positions: _Positions, number: int, count: int, line_spacing: float) -> int:
-    """Count the leading rows that repeat and are either set apart or page numbers."""
+    """Count the header or footer rows of page `number` out of `count`, given its `rows` from the edge inwards.
+
+    They repeat on other pages, and are either page numbers or set apart from the body by extra space.
+    """
     margin_rows = 0
     for index, row in enumerate(rows[:_EDGE_ROWS], start=1):
         if not all(_is_repeated(group, positions, number, count) for group in row):
@@ -78,7 +81,10 @@ def _count_margin_rows(rows: list[Row], positions: _Positions, number: int, coun
 
 
 def _is_repeated(group: WordGroup, positions: _Positions, number: int, count: int) -> bool:
-    """Return whether a short text recurs at its height on most pages, or on most even or most odd ones."""
+    """Return whether a short text on page `number` recurs at its height on most of the `count` pages.
+
+    Most even pages are enough for an even one, and likewise for odd ones. Numbers in the text may differ.
+    """
     if len(group.text) > _MAX_LENGTH:
         return False
 

@@ -92,7 +92,10 @@ def _render_paragraphs(lines: Sequence[WordGroup], vocabulary: Container[str]) -
 
 
 def _starts_paragraph(above: WordGroup, below: WordGroup, step: float, line_spacing: float) -> bool:
-    """Detect a new paragraph from extra spacing or a change of font size."""
+    """Return whether extra spacing or a change of font size makes `below` the start of a paragraph.
+
+    `step` is the distance between the two baselines in points, and `line_spacing` the usual one, or 0 if unknown.
+    """
     size = max(above.size, below.size)
     if min(above.size, below.size) < 0.85 * size or step < 0:
         return True
@@ -100,8 +103,9 @@ def _starts_paragraph(above: WordGroup, below: WordGroup, step: float, line_spac
 
 
 def _is_hard_break(above: WordGroup, below: WordGroup, right: float) -> bool:
-    """Detect a deliberate break: the next word would have fitted, or it is indented or starts an item.
+    """Return whether the break between two lines is deliberate, and not a wrap at the margin `right`.
 
+    It is if the next word would have fitted, `below` is indented or starts an item, or only one line is in capitals.
     Typesetters leave some slack, so a sentence that continues in lower case is not broken.
     """
     if _LIST_ITEM.match(below.text) or _LABELLED.match(below.text) or above.text.isupper() != below.text.isupper():
@@ -114,7 +118,10 @@ def _is_hard_break(above: WordGroup, below: WordGroup, right: float) -> bool:
 
 
 def _is_list_entry(above: WordGroup, below: WordGroup) -> bool:
-    """Return whether `above` is a complete list entry, even if it fills a narrow column."""
+    """Return whether `above` is a complete list entry, even if it fills a narrow column.
+
+    It must be short and not end in a comma or hyphen, and `below` must not start in lower case.
+    """
     continues = below.text[0].islower() or above.text.endswith((",", *_HYPHENS))
     return not continues and len(above.text.split()) < 2 * _MIN_SENTENCE_WORDS
 

@@ -22,7 +22,7 @@ class PdfParser:
     """Parser for PDFs, detected by their signature or extension."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file has the PDF signature near its start, or is named .pdf."""
         return b"%PDF-" in data[:1024] or name.lower().endswith(".pdf")
 
     def validate(self, name: str, data: bytes) -> None:

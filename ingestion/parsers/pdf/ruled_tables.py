@@ -63,7 +63,7 @@ class Grid:
         return _merge_rows(text_rows, table_rows)
 
     def _find_cell(self, group: WordGroup) -> _Box | None:
-        """Return the box formed by the nearest four lines, if all exist."""
+        """Return the box that the nearest ruled lines form around a word group, or None if a side is open."""
         x = (group.x0 + group.x1) / 2
         y = group.y + 0.3 * group.size
         left, right = _find_enclosing_lines(self._vertical, x, y)
@@ -76,7 +76,11 @@ class Grid:
 def _find_enclosing_lines(
     lines: list[tuple[float, float, float]], at: float, across: float
 ) -> tuple[float | None, float | None]:
-    """Return the positions of the nearest lines before and after `at` that span `across`."""
+    """Return the rounded positions of the nearest lines before and after a point, with None where there is none.
+
+    `lines` are sorted (position, start, end). `at` is the point's position among them, and a line counts only if it
+    extends over `across`, the point's other coordinate.
+    """
     middle = bisect_left(lines, (at,))
     before = next((line[0] for line in reversed(lines[:middle]) if _reaches(line, across)), None)
     after = next((line[0] for line in lines[middle:] if _reaches(line, across)), None)
@@ -102,7 +106,7 @@ def _build_table_row(row: list[_Box], boxes: dict[_Box, list[WordGroup]]) -> lis
 
 
 def _unwrap_frame(groups: list[WordGroup]) -> list[Row]:
-    """Treat the content of a box without neighbours as ordinary rows."""
+    """Group the text of a lone box, which is a frame and no table cell, into ordinary rows by baseline."""
     rows: dict[float, list[WordGroup]] = defaultdict(list)
     for group in groups:
         rows[round(group.y)].append(group)

@@ -150,7 +150,7 @@ class _TextPage:
                 start += 1  # Whitespace inserted by PDFium.
 
     def _find_object_end(self, start: int, text_object: int) -> int:
-        """Find the end of a text object by exponential search."""
+        """Return the character index just after the text object that begins at `start`, by exponential search."""
         last = start
         step = 1
         while last + step < self._count and _object_at(self._text_page, last + step) == text_object:
@@ -193,7 +193,7 @@ class _TextPage:
         return TextRun(text, x, max(x, self._get_right_edge(end - 1)), y, size, rotated)
 
     def _find_gaps(self, text: str, start: int, size: float) -> list[tuple[int, int]]:
-        """Return the spans of spaces that are wider than the font size."""
+        """Return the spans in `text` of the spaces wider than the font `size`. `start` is its index on the page."""
         spaces = [match.span() for match in _SPACE.finditer(text)]
         return [
             (first, last)
@@ -233,7 +233,7 @@ def _extract_ruled_lines(page: Any, transform: Matrix) -> list[RuledLine]:
 
 
 def _iter_paths(page: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
-    """Yield each path with the transform of its enclosing form XObject."""
+    """Yield each vector path on a page, with the transform from its container's coordinates to displayed ones."""
     for number in range(pdfium.FPDFPage_CountObjects(page)):
         yield from _iter_nested_paths(pdfium.FPDFPage_GetObject(page, number), transform)
 

@@ -147,7 +147,8 @@ class CareerBuilder:
     def _add_entries(self, heading: str, kind: str, entries: Iterable[CareerEntry]) -> None:
         """Add a section with a line and a fact for each entry, and an item for each description.
 
-        The oldest comes first, so that of two with the same title the later gets the suffixed slot.
+        `kind`, such as "role", goes into each fact's `slot`, its stable ID. The oldest entry comes first, so that of
+        two with the same title the later gets its start date added to that ID.
         """
         ordered = sorted((entry for entry in entries if entry.title), key=_start_key)
         if ordered:
@@ -177,7 +178,7 @@ class CareerBuilder:
             self._add_fact(StructuredFact(value=skill, slot=skill.key, start=start, end=end))
 
     def _add_fact(self, fact: StructuredFact) -> None:
-        """Record a fact, unless its slot is already taken."""
+        """Record a fact, unless one with the same `slot`, the ID of its field, is already recorded."""
         if fact.slot not in self._slots:
             self._slots.add(fact.slot)
             self.facts.append(fact)

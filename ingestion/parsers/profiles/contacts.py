@@ -10,7 +10,7 @@ class VCardParser:
     """Parser for vCard 2.1, 3.0 and 4.0."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file starts with BEGIN:VCARD."""
         return CARD_START.match(decode_head(data, 200).lstrip()) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:

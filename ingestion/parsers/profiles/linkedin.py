@@ -65,7 +65,7 @@ class LinkedInExportParser:
     """Parser for LinkedIn exports, detected by file names and columns."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is a CSV with the columns of one of LinkedIn's tables, or a zip with such files."""
         if not is_zip(data):
             return _detect_table(name, data) is not None
 
@@ -85,7 +85,10 @@ class LinkedInExportParser:
         return [member for member in members if _MEMBER.search(member)]
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse profile fields as facts, and posts, comments and messages as items."""
+        """Parse profile fields as facts, and posts, comments and messages as items.
+
+        A damaged table gives a warning. Raises `RejectedInputError` if nothing can be imported.
+        """
         tables, damaged = _load_tables(name, data)
         profile = tables["profile"][0] if tables["profile"] else Row()
         owner = _get_full_name(profile)
@@ -126,7 +129,10 @@ def _match_table_name(member: str) -> str | None:
 
 
 def _detect_table(name: str, data: bytes) -> str | None:
-    """Identify a table by its columns, using the file name where they are ambiguous."""
+    """Return which of LinkedIn's tables a CSV file is, such as "positions", or None.
+
+    Its columns decide, and its name where they are ambiguous.
+    """
     if b"," not in data[:2_000] and _match_table_name(name) is None:
         return None
     try:
@@ -143,12 +149,16 @@ def _detect_table(name: str, data: bytes) -> str | None:
 
 
 def _has_exact_header(text: str, columns: set[str]) -> bool:
+    """Return whether a CSV text has a header with these columns and no others."""
     header_row = find_header_row(text, tuple(columns))
     return header_row is not None and len(text.splitlines()[header_row].split(",")) == len(columns)
 
 
 def _load_tables(name: str, data: bytes) -> tuple[Tables, list[RejectedInputError]]:
-    """Return the rows of each table and the errors of damaged ones, keeping rows before the damage."""
+    """Return the rows of each table and the errors of damaged ones, keeping rows before the damage.
+
+    Raises `RejectedInputError` if there are too many rows.
+    """
     tables: Tables = {table: [] for table in COLUMNS}
     damaged: list[RejectedInputError] = []
     for member, table, raw in _iter_table_files(name, data):
@@ -171,7 +181,10 @@ def _load_tables(name: str, data: bytes) -> tuple[Tables, list[RejectedInputErro
 
 
 def _iter_table_files(name: str, data: bytes) -> Iterator[tuple[str, str, bytes]]:
-    """Yield (display name, table, content) for each file."""
+    """Yield (display name, table, content) for each supported table in a zip, or for a single CSV file.
+
+    Raises `RejectedInputError` if that file is none of LinkedIn's tables.
+    """
     if not is_zip(data):
         if (table := _detect_table(name, data)) is None:
             raise RejectedInputError(
@@ -318,8 +331,10 @@ def _unquote_lines(text: str) -> str:
 
 
 def _strip_markup(text: str) -> str:
+    """Replace common HTML tags with spaces, and decode entities. Text without such tags stays unchanged."""
     return unescape(_MARKUP.sub(" ", text)) if _MARKUP.search(text) else text
 
 
 def _is_same_name(author: str, owner: str) -> bool:
+    """Return whether two names are equal, ignoring case."""
     return author.casefold() == owner.casefold()

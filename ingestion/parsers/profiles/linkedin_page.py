@@ -51,14 +51,17 @@ class LinkedInPageParser:
     """Parser for profile pages, detected by a linkedin.com/in/ name or canonical URL."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether the file is in this format."""
+        """Return whether the file is an HTML page whose own URL is under linkedin.com/in/."""
         if not is_html(name, data):
             return False
         url_tags = [tag[0] for tag in _METADATA_TAG.finditer(data[:2_000_000]) if _OWN_URL_MARKER.search(tag[0])]
         return any(_PROFILE.search(tag) for tag in [name.encode("utf-8", "replace"), *url_tags])
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the headline and summary as one item, and jobs, education, skills and languages as facts."""
+        """Parse the headline and summary as one item, and jobs, education, skills and languages as facts.
+
+        Raises `RejectedInputError` if the page has too many elements or names nobody.
+        """
         tree = drop_media(parse_html(name, data))
         if sum(1 for _ in tree.iter()) > _MAX_ELEMENTS:
             raise RejectedInputError(
@@ -94,7 +97,7 @@ class LinkedInPageParser:
 
 
 def _find_name(tree: Any, person: dict[str, Any]) -> str:
-    """Take the name from the heading, the JSON-LD or the title, in that order."""
+    """Return the profile owner's name from the heading, the JSON-LD record `person` or the title, or else ""."""
     for heading in tree.iter("h1"):
         if name := clean_line(" ".join(_extract_lines(heading)), 120):
             return name
@@ -121,7 +124,10 @@ def _find_headline(tree: Any, author: str) -> str:
 
 
 def _find_sections(tree: Any) -> Iterator[tuple[str, Any]]:
-    """Yield (section, container), matching by ID, data attribute or heading."""
+    """Yield the name, such as "experience", and the element of each of `SECTIONS` that the page has.
+
+    A section is known by its ID, its data attribute or its heading.
+    """
     section_by_label = {word: section for section, words in SECTIONS.items() for word in words}
     seen: set[str] = set()
     for element in tree.iter("div", "section", "h2", "h3", "span", "a"):
@@ -138,7 +144,7 @@ def _find_sections(tree: Any) -> Iterator[tuple[str, Any]]:
 
 
 def _find_container(element: Any) -> Any:
-    """Return the enclosing `section`, or the nearest ancestor with more than the heading."""
+    """Return the `section` around a heading, or else a near ancestor with more than one line of text, or None."""
     ancestors = [element, *element.iterancestors()]
     for ancestor in ancestors:
         if ancestor.tag == "section":
@@ -150,7 +156,7 @@ def _find_container(element: Any) -> Any:
 
 
 def _iter_summary_lines(sections: dict[str, Any]) -> Iterator[str]:
-    """Yield the summary up to the top skills that newer pages include."""
+    """Yield the lines of the "About" section, without its heading, its buttons and the "Top skills" of newer pages."""
     if "about" not in sections:
         return
     for line in _extract_lines(sections["about"]):
@@ -186,7 +192,7 @@ def _parse_roles(section: Any) -> Iterator[CareerEntry]:
 
 
 def _parse_unlisted_roles(lines: list[str]) -> Iterator[CareerEntry]:
-    """Take the two lines above each date range as the title and the company."""
+    """Yield a job for each date range, with the two lines above it as title and company. For pages without lists."""
     for number, line in enumerate(lines):
         period = parse_range(line)
         if period is not None and number >= 2 and not parse_range(lines[number - 1]):
@@ -202,7 +208,7 @@ def _parse_education(section: Any) -> Iterator[CareerEntry]:
 
 
 def _iter_entries(section: Any) -> Iterator[list[str]]:
-    """Yield the lines of each non-empty entry."""
+    """Yield the visible lines of each outermost list item in a section, skipping empty ones."""
     return (lines for entry in _find_outer_list_items(section) if (lines := _extract_entry_lines(entry)))
 
 
