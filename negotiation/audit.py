@@ -105,7 +105,7 @@ class AuditedParticipant:
         return veto.replace(booked=isinstance(evidence.entry, Booking))
 
     async def _load_evidence(self, id: str) -> _Evidence | None:
-        """Return the evidence with this ID if it can rule something out."""
+        """Return the evidence with this ID, or None if it is missing, retracted or only a soft statement."""
         found = await self._read(id)
         is_soft = found and isinstance(found.entry, Statement) and not found.entry.value.is_hard
         return None if is_soft else found
@@ -160,7 +160,7 @@ def _is_retracted(id: str, trail: Sequence[StoredEvent]) -> bool:
 
 
 def is_journal_id(text: str) -> bool:
-    """Return whether a piece of evidence can be looked up. A person's own veto cites no event."""
+    """Return whether an evidence ID is a UUID, and so may name an event. A person's own veto cites none."""
     try:
         return str(UUID(text)) == text
     except ValueError:

@@ -23,7 +23,7 @@ _MAX_RATINGS = 3
 
 
 def deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
-    """Ask each person for their most valuable ratings."""
+    """Return a card for each participant who has any of `ratings`, with their first three. Pass the best first."""
     hands: dict[str, set[Target]] = {person: set() for person in sorted(inputs.config.proposal.participants)}
     for rating in ratings:
         if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
@@ -83,7 +83,7 @@ def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, Ca
         ratings: An answer or a score from 0 to 5, by the label or the candidate ID of a part. Any may be left out.
 
     Raises:
-        RequestError: The question is no card, or a rating does not fit anything on it (422).
+        RequestError: The question is no card, a rating fits nothing on it (422), or its issue is gone (409).
     """
     if card.kind != "rating":
         raise RequestError("This question asks for no ratings.", 422, "Give an `answer`.")

@@ -83,7 +83,10 @@ async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
 
 
 async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
-    """Journal an error without its message, and return whether it has recurred so often that the round has `failed`."""
+    """Journal an error without its message, and return whether the round is given up.
+
+    That happens when the same error has occurred `MAX_FAILURES` times: a `failed` result is then committed.
+    """
     generic_code = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
     failure = RoundFailed(
         code=error.code if isinstance(error, ServerError) else generic_code, error=type(error).__name__

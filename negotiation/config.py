@@ -196,7 +196,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
 
 
 def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = ()) -> ParseRequest:
-    """Return what a parser needs to read an open room's question again."""
+    """Return what a parser needs to read an open room's question again, with any corrected `issues`."""
     return ParseRequest(
         issues=tuple(issues),
         participants={person: config.names.get(person, person) for person in config.proposal.participants},
@@ -207,10 +207,10 @@ def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = (
 async def parse_correction(
     config: RoomConfig, issues: Sequence[IssueRequest], parser: QuestionParser
 ) -> ParsedQuestion:
-    """Type the issues that a planner puts in place of a room's.
+    """Parse and validate the issues that an organiser puts in place of a room's.
 
-    The question's budget applies to them too. Each keeps its goal unless it states one.
-    Raises RequestError (400).
+    The question's budget applies to them too. Each keeps its goal unless it states one. Raises RequestError if they are
+    invalid (400), or if the room reviews a plan (409).
     """
     goals = {issue.name: issue.goal for issue in config.proposal.issues}
     issues = [issue.replace(goal=issue.goal or goals.get(issue.name)) for issue in issues]
@@ -229,7 +229,7 @@ async def parse_correction(
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest) -> None:
-    """Raise RequestError if the issues cannot be put to the participants."""
+    """Raise RequestError if the tasks have too many possible owners, or the issues fail `check_issues`."""
     _check_assignees([issue for issue in issues if issue.subject_kind == "task"])
     check_issues(issues, tuple(parse_request.participants))
 

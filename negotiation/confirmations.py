@@ -62,7 +62,11 @@ class Confirmations:
                 self._parts[person] = self._find_unconfirmed(person, ending.winner)
 
     def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
-        """Yield what makes the result provisional, given what the project's `context` says about it."""
+        """Yield each reason why the result is provisional.
+
+        Those are people's unconfirmed doubts, gaps in their twins' ballots, unread text, unused parts of the question,
+        and undecided checks of the project's `context`.
+        """
         for reason in _QUESTION_HINTS:
             for person in self._votes:
                 if reason in _list_reasons(self._parts.get(person, ())) or reason in self._list_missing_views(person):
@@ -90,7 +94,11 @@ class Confirmations:
         return list(questions.values())
 
     def list_blind_questions(self) -> tuple[Question, ...]:
-        """Ask each person about an added time, or else about their best liked candidate in doubt, whatever leads."""
+        """Return questions that do not depend on which option leads, and so cannot reveal it.
+
+        Each person is asked about times added after their vote, or else about one candidate that may be impossible for
+        them: a disputed veto first, then the best liked.
+        """
         questions = {question.person: question for question in self._ask_about_added_times()}
         for person in self._votes:
             doubts = []
@@ -126,7 +134,7 @@ class Confirmations:
         return [build_mediated_part(option.id, doubts)] if doubts else []
 
     def _list_commitments(self, person: str, option: Option) -> Iterator[tuple[Issue, Candidate]]:
-        """Yield the parts of an option that ask something of the person."""
+        """Yield an option's parts that commit the person, and a set's optional items that may break their limits."""
         proposal = self._inputs.proposal
         for issue, candidate in proposal.list_parts(option):
             if issue.commits(person, candidate):
@@ -178,7 +186,8 @@ class Confirmations:
     def _build_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str = "") -> Question:
         """Build the question of whether these parts are possible for a person.
 
-        A question about another version of its parts has another ID, so an earlier answer does not settle it.
+        `disputed_evidence` is the evidence ID of a veto that a yes would lift. A question about another version of its
+        parts has another ID, so an earlier answer does not settle it.
         """
         *others, last = map(name_part, parts)
         asked = f"Are {', '.join(others)} and {last} all" if others else f"Is {last}"
@@ -217,7 +226,10 @@ class Confirmations:
         return "Your twin ruled it out, but is not sure."
 
     def _name_items(self, person: str, parts: Sequence[QuestionPart]) -> list[str]:
-        """Say which items of a plan are in doubt."""
+        """Return a sentence naming the plan's items that the person's twin objects to on the first part's evidence.
+
+        The list is empty if there are none.
+        """
         plan = self._inputs.proposal.plan
         ballot = self._inputs.ballots.get(person)
         if plan is None or ballot is None:

@@ -17,7 +17,7 @@ from parley.rooms.submissions import IssuesReviewed, Vote
 async def read_correction(
     history: RoomHistory, requests: Sequence[IssueRequest], parser: QuestionParser
 ) -> ParsedQuestion:
-    """Type the issues that an organiser puts in place of a room's.
+    """Parse and validate the issues that an organiser puts in place of a room's.
 
     After the first vote, an option that stays keeps its ID and all of its details, and an added one gets a new ID.
 

@@ -66,7 +66,10 @@ def is_closing(history: RoomHistory) -> bool:
 
 
 def find_llm_time(history: RoomHistory, now: datetime) -> float:
-    """Return for how many seconds a count that starts `now` may wait for the LLM."""
+    """Return for how many seconds a count that starts `now` may wait for the LLM.
+
+    That is the room's `deadline_s`, cut to the time until it closes, which counts as at least `CLOSING_S`.
+    """
     seconds = history.get_config().deadline_s
     closes_at = find_deadline(history)
     if is_closing(history):
@@ -85,7 +88,10 @@ def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
 
 
 def _list_limits(proposal: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
-    """Yield by when each of the question's times must be decided. People get at least half of the time that is left."""
+    """Yield a deadline for each of the question's times: two hours before it, or halfway from `listed_at` if later.
+
+    For a period that has begun, it is halfway to its end.
+    """
     for start, end in _list_periods(proposal, listed_at):
         if start > listed_at:
             yield start.astimezone(UTC) - min(_NOTICE, (start - listed_at) / 2)

@@ -58,7 +58,11 @@ class Contribution[Content]:
         return bool(self.content)
 
     def stands_in(self, input_version: int, end: int) -> bool:
-        """Return whether a round counts it, given the versions of its last submission and of its last event."""
+        """Return whether these words had arrived for a round, and were not hidden when it began.
+
+        `input_version` and `end` are the stream versions of its last submission and its last event. A person's own
+        words must have come by the first, and others by the second.
+        """
         has_arrived = self.version <= (input_version if self.is_own else end)
         return has_arrived and (self.hidden_at is None or self.hidden_at > input_version)
 
@@ -160,7 +164,11 @@ class Debate:
         return [posted.content.id for posted in self.messages if posted.content.id not in standing]
 
     def select_for_ballot(self, person: str, messages: Iterable[Message]) -> list[Message]:
-        """Return what a twin's ballot reads. Only a veto, which an offer may answer, is worth reading the replies."""
+        """Return the messages that a person's twin reads for its ballot: as a rule, all but the replies.
+
+        An offer may answer a veto, so a twin that has cast one for a dealbreaker also reads those replies of others
+        that propose no candidates.
+        """
         reads_replies = person in self._vetoers
         return [
             message
@@ -173,7 +181,10 @@ class Debate:
         return any((contribution.hidden_at or 0) > version for contribution in self.contributions)
 
     def find_unsent(self, person: str) -> Message | None:
-        """Return the position that only the mediator reads until the person sends it."""
+        """Return the position that a twin wrote and its person has yet to send. Until then, only the mediator reads it.
+
+        Return None if there is none, or it is hidden or replaced.
+        """
         written = _find_latest(self.unsent, person)
         if written is None or written.hidden_at or self.has_taken_over(person):
             return None
@@ -212,7 +223,10 @@ class Debate:
         return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
 
     def find_text(self, winner: Option | None) -> DraftRecord | None:
-        """Return the latest pass's checked text, if it stands and words this result. Else code writes the record."""
+        """Return the mediator's checked record from the last pass that ended.
+
+        Return None if there is none, it is hidden, or it does not explain `winner`. Code then writes the record.
+        """
         ended = [pass_.end for pass_ in self.passes if pass_.end]
         if not (ended and ended[-1].text) or self.texts[-1].hidden_at:
             return None
@@ -241,7 +255,10 @@ class Debate:
         return [message.proposed for message in distinct.values() if message.proposed]
 
     def find_mediated(self, input_version: int, end: int) -> Option | None:
-        """Return the mediator's proposal in a round. One that was adopted outlasts a withdrawal."""
+        """Return the mediator's latest proposal that stands in a round, or None. An adopted one outlasts a withdrawal.
+
+        For the arguments, see `Contribution.stands_in`.
+        """
         options = {adopted.version: adopted.content for adopted in self._adopted if adopted.version <= input_version}
         for text in self.texts:
             if text.content.is_proposal and text.content.option and text.stands_in(input_version, end):
@@ -249,7 +266,7 @@ class Debate:
         return options[max(options)] if options else None
 
     def record(self, stored: StoredEvent) -> None:
-        """Take in the next event of the room's stream."""
+        """Update the passes, messages, notes and drafts with the next event of the room's stream."""
         version = stored.version
         if isinstance(stored.event, BallotCast) and _has_dealbreaker(stored.event.ballot):
             self._vetoers.add(stored.event.ballot.person)
@@ -396,7 +413,11 @@ def _has_dealbreaker(ballot: Ballot) -> bool:
 
 
 def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitted) -> bool:
-    """Return whether a withdrawal or the admission of guests applies directly to a contribution."""
+    """Return whether a withdrawal or the admission of guests hides a contribution directly.
+
+    A person's withdrawal hides what it lists of theirs, and with `by_twin` all that their twin wrote. Any other cause
+    hides all generated words.
+    """
     if isinstance(cause, GuestsAdmitted) or cause.person is None:
         return contribution.is_generated
     if contribution.person != cause.person:

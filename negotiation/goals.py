@@ -18,7 +18,7 @@ _REVERSED = {
 
 
 def apply_goal(issues: Sequence[Issue], goal: Goal | None) -> tuple[Issue, ...]:
-    """Return the issues as they are put to the vote.
+    """Return the issues with their goal set: whether the group takes the winner or gives it up.
 
     Args:
         goal: For the whole question. Dates are given up only if nothing else can be. None keeps each issue's own.

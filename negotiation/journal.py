@@ -118,7 +118,7 @@ class _Decision:
         self._proposal = self._config.proposal
 
     def book(self) -> dict[str, Booking]:
-        """Return the bookings by person. A plan books nothing until it is accepted.
+        """Build each participant's booking of the winner's times and work. A plan books nothing until it is accepted.
 
         An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
         """
@@ -334,7 +334,7 @@ class RoomJournal:
             await self._write(events, related)
 
     async def write_answer(self, event: RoomEvent) -> None:
-        """Like `write`, but twins that answer at the same time share a transaction (group commit)."""
+        """Append a twin's answer to the room's stream. Simultaneous answers share a transaction (group commit)."""
         key = id(event)
         self._answers[key] = event
         try:
@@ -366,7 +366,10 @@ class RoomJournal:
         await self.write(RoundStarted(number=self.history.current.number + 1, input_version=self.history.version))
 
     async def set_alarm(self, due: datetime, in_s: float | None = None) -> bool:
-        """Have the room activated at `due`, and return whether that has come. `in_s` defers an alarm that has rung."""
+        """Have the room activated at `due`, and return whether that time has already come.
+
+        With `in_s`, an alarm that has rung is set to ring again in so many seconds.
+        """
         assert self._fence is not None
         if in_s is None:
             in_s = (due - self.clock.now()).total_seconds()
@@ -376,7 +379,7 @@ class RoomJournal:
         return min(in_s, alarm_s) <= 0  # the alarm runs down even if the clock is fixed
 
     async def clear_alarm(self) -> None:
-        """Let only a submission activate the room."""
+        """Remove the room's alarm, so that only a submission activates it."""
         assert self._fence is not None
         await self._leases.clear_alarm(self._fence)
 

@@ -62,9 +62,10 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
 
 
 def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
-    """Return whether the room has heard enough from its people to close.
+    """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
 
-    A reopened room does not wait for its turnout a second time.
+    A reopened room does not wait for its turnout a second time. It needs only a winner, unless it was told to stay
+    open.
     """
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
@@ -191,7 +192,10 @@ def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
 
 
 def has_begun(history: RoomHistory, now: datetime) -> bool:
-    """Return whether it is too late to count a closed room again: a time that has passed could not win any more."""
+    """Return whether a time that a closed room decided has begun or is over. False without a winner.
+
+    It is then too late to count again, since that time could not win any more.
+    """
     result = history.current.result
     assert result is not None
     if result.winner is None:
@@ -280,7 +284,8 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
 def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
     """Return whether an answer reopens a closed room by itself.
 
-    A person may always correct what they said about a limit or a promise, but not about a taste.
+    It does if the room has no result, the question is still open, or it is a first answer where the twins decided
+    alone. A person may also correct what they said about a limit or a promise, but not about a taste.
     """
     question = history.find_question(answer.question)
     if not history.has_result or question in history.list_open_questions():

@@ -91,7 +91,10 @@ def brief_mediator(
 
 
 def review_draft(history: RoomHistory, draft: DraftRecord, count: Count) -> Review:
-    """Join the twins' checks with code's own. The `count` includes the draft if that is a proposal."""
+    """Return which lines of a draft are struck and, for a proposal, why it fails and whether it can be voted on.
+
+    A line is struck by a twin, or for copying confidential words. The `count` includes the draft if that is a proposal.
+    """
     lines = dict(enumerate((line.text for line in draft.list_checked()), 1))
     struck = set(_find_copied(history, lines)).union(*history.debate.passes[-1].checks.values())
     review = Review(draft, frozenset(struck & lines.keys()))
@@ -106,7 +109,11 @@ def review_draft(history: RoomHistory, draft: DraftRecord, count: Count) -> Revi
 
 
 def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> str | None:
-    """Return a ruled-out option that a proposal names. By name alone, it would shed its time, price or ingredients."""
+    """Return the label of a ruled-out candidate that the decision of a mediator's proposal mentions, or None.
+
+    Only one with details such as a time, price or ingredients counts: by name alone, it would escape the vetoes on
+    them.
+    """
     if not (draft.is_proposal and draft.option):
         return None
 

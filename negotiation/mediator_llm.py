@@ -227,7 +227,7 @@ def _read_red_line(proposal: RoomQuestion, refusal: Refusal, result: Option | No
 
 
 async def check_ability(model: ChatModel) -> list[str]:
-    """Make one call, and describe each case that the model got wrong. Raises LlmError."""
+    """Have the model mediate a sample debate in one call, and describe each mistake. Raises LlmError."""
     places = tuple(Candidate(id=label.lower(), label=label) for label in ("Zoo", "Climbing hall", "Museum"))
     said = {
         "ana": "I will not agree to the zoo. Anything else is fine.",
@@ -258,5 +258,5 @@ MEDIATE = Job("debate", llm=write_text, test=check_ability, cached=False)
 
 
 def build_mediator(model: ChatModel | None) -> Mediator | None:
-    """Return a mediator that uses the model. Without one, a room has no writer."""
+    """Return a mediator that uses the model, or None without one. Code then writes the record."""
     return partial(MEDIATE.run, model) if model else None

@@ -64,13 +64,13 @@ class ProjectRecords(Protocol):
 
     @property
     def reader(self) -> ContextReader:
-        """Reads the sources."""
+        """The reader that finds a question's rules and precedents in the project's context."""
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         """Return the current context for a room, with the standing decisions that bear on it."""
 
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
-        """Return only those decisions, or `UNCHECKED_DECISIONS`."""
+        """Return the standing decisions that bear on a room, or `UNCHECKED_DECISIONS` if they cannot be loaded."""
 
 
 @dataclass(frozen=True)
@@ -81,7 +81,10 @@ class RoundContext:
     project: ProjectRecords | None = None
 
     async def load(self) -> None:
-        """Read the context again if it has changed, unless a twin has already answered in this round."""
+        """Read and journal the project's context again, if it has changed or the LLM failed to read it.
+
+        Nothing happens once a twin has been asked in this round.
+        """
         history = self.journal.history
         record = history.current
         if self.project is None or record.asked:
@@ -265,7 +268,10 @@ class Panel:
             self.raise_llm_failure("unavailable")
 
     async def take_turn(self, person: str, heard: Sequence[Message]) -> Message | None:
-        """Have a twin cast its ballot and, at the same time, reply to what it has `heard`."""
+        """Have a twin cast its ballot and, at the same time, reply to what it has `heard`. Both are journalled.
+
+        Return its new reply, if any. It replies only with an LLM, and if somebody else has spoken.
+        """
         proposal = self._history.build_proposal(self._record).replace(messages=heard)
         voting = self._cast_ballots([person], proposal)
         if self._config.model and any(message.person != person for message in heard):
@@ -275,7 +281,7 @@ class Panel:
         return None
 
     async def propose_likes(self, people: Iterable[str], heard: Sequence[Message]) -> None:
-        """Let twins reply with further options."""
+        """Ask these people's twins for a reply that may propose further options, and journal the replies."""
         listed = self._history.merge_candidates(self._record)
         opened = listed.replace(messages=heard, rules=listed.rules.replace(other_options_welcome=True))
         await run_together(self._reply(person, opened) for person in people)
@@ -309,7 +315,10 @@ class Panel:
     # Options
 
     async def prepare_options(self, draft: Option | None = None, *, may_add: bool) -> None:
-        """Collect days for open time issues, and read the times, prices and rules that concern added candidates."""
+        """Read and journal the times, prices and project rules that concern added candidates, including a `draft`'s.
+
+        With `may_add`, twins are first asked to propose days for open time issues.
+        """
         asked = fill_shortlists(self._config.proposal)
         if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
             proposal = self._build_question(draft)
@@ -343,6 +352,7 @@ class Panel:
         """Await a debate, and meanwhile collect the ballots of the twins that have no turn in it."""
 
         async def cast() -> None:
+            """Collect the ballots of the twins that have no turn in the debate."""
             async with self._voting:
                 await self._cast_ballots(silent, self._build_question())
 
@@ -376,7 +386,10 @@ class Panel:
         return self._counts[key]
 
     async def check(self, draft: DraftRecord) -> bool:
-        """Have every twin rate a draft and strike lines, and return whether all did. Raises LlmError."""
+        """Have each twin rate the mediator's draft and strike lines that misstate or expose its person.
+
+        Journal their ballots, and return whether all answered. Raises LlmError.
+        """
         proposed = draft.option if draft.is_proposal else None
         checks = self._debate.passes[-1].checks
         await self.prepare_options(proposed, may_add=False)
@@ -425,7 +438,10 @@ class Panel:
         return bool(due)
 
     async def _ask_for_ballot(self, person: str, proposal: RoomQuestion, lines: Sequence[str]) -> Ballot:
-        """Get a twin's ballot, validated and with upheld vetoes added. Raises VoteError if it is late or invalid."""
+        """Get a twin's ballot, validated and with upheld vetoes added. Raises VoteError if it is late or invalid.
+
+        `lines` are those of the mediator's draft, for the twin to check.
+        """
         asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
         ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
         return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
@@ -446,7 +462,10 @@ class Panel:
         return stale
 
     def _compute_bases(self, people: Iterable[str], proposal: RoomQuestion) -> dict[str, str]:
-        """Hash all that calls for a new ballot, by person. Votes and answers are no part of it."""
+        """Return for each person a hash of what their twin's ballot depends on, so that a change calls for a new one.
+
+        It covers the options, the context, the debate and changes of their profile, but no votes or answers.
+        """
         submissions = self._history.get_submissions(self._record)
         subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
         listed = [subject for subject in subjects if not subject.is_mediated]

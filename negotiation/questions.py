@@ -28,7 +28,7 @@ def select_questions(
     ratings: Sequence[UsefulRating],
     submissions: Submissions,
 ) -> list[Question]:
-    """Return the required questions, then cards, then what no rating can tell. Nobody gets two.
+    """Return the required questions, then cards, then a few on availability or open opinions. Nobody gets two.
 
     Args:
         inputs: The round's options and final ballots.
@@ -64,7 +64,10 @@ def select_questions(
 
 
 def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
-    """Keep one question for each person. The count that follows its answer asks the next."""
+    """Keep one question per person: on what is possible for them, else a card, else on their opinion.
+
+    The count that follows its answer asks the next.
+    """
     kept: dict[str, Question] = {}
     for question in sorted(questions, key=lambda asked: _URGENCY.index(asked.kind)):
         kept.setdefault(question.person, question)

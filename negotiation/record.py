@@ -124,7 +124,10 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
 
 
 def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
-    """Return a headline that may be stored or mailed, because it has no words that anybody can withdraw."""
+    """Return a headline on a closed room's outcome or, if it `is_open`, on what leads and what it waits for.
+
+    It may be stored or mailed, because it has no words that anybody can withdraw.
+    """
     if not is_open:
         outcome = _state_outcome(history.get_config().proposal, result)
         is_crossing = result.winner and history.debate.list_crossed(result.winner)
@@ -139,7 +142,7 @@ def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
 
 
 def label_winner(winner: Option, asked: RoomQuestion) -> str:
-    """Return the label of a result. Several tasks are only counted."""
+    """Return the winner's label. Two or more tasks are summed up, as in "a split of 3 tasks"."""
     tasks = {task.name for task in asked.tasks}
     if len(tasks) < 2:
         return format_option(winner, asked.issues)
@@ -267,7 +270,7 @@ class _Writer:
         self.winner = None if self._is_open and result.outcome == "tied" else result.winner
 
     def state_count(self) -> str:
-        """Return one line on the ballots, which says nothing of what a twin has rated."""
+        """Say how many ballots were counted and, if the reader may know, how many were cast by hand. "" for none."""
         present = self._result.tally.present
         by_hand = len(self._shown.votes.voters)
         if not present:
@@ -281,7 +284,7 @@ class _Writer:
         return f"{counted}: {by_hand} cast by hand, the rest by twins." if by_hand else f"{counted}, cast by twins."
 
     def write_sections(self) -> dict[SectionName, list[str]]:
-        """Return the sections that the mediator would write."""
+        """Write the record's lines by section without a mediator: decision, reasons, alternatives and so on."""
         winner = self.winner
         alternatives = list(self._list_rejected())
         if winner is None:
@@ -402,7 +405,7 @@ class _Writer:
         return ""
 
     def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
-        """Name who voted by hand for the result, or against it."""
+        """Return sentences on whose votes by hand agree with the winner if `in_favour`, or else go against it."""
         rows = list(self._list_rows(winner))
         subjects: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
         for answer, sentence in _VOTES.items():
@@ -416,7 +419,11 @@ class _Writer:
         return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
-        """Yield what people voted on, whether the result has it, and the scores of those who did not abstain."""
+        """Yield a row for the whole winner, and for each part unless it is the mediator's proposal.
+
+        A row has its name for a sentence, whether it was accepted (not a "no"), and the scores cast by hand by those
+        who did not abstain.
+        """
         votes = self._shown.votes
         asked = self._asked
         yield "it", True, votes.collect_whole_scores(winner)

@@ -114,7 +114,11 @@ class Room:
         await twins.cast_ballots_during(self._chat(list_heard(self._history), turns, mediate), apart_from=speakers)
 
     async def _write_text(self, twins: Panel, debate: Sequence[Message], review: Review | None = None) -> None:
-        """Have the mediator write a decision and its record, or revise them. Nobody sees that draft."""
+        """Have the mediator draft a decision and its record, or revise them after a `review`, and journal the draft.
+
+        No reader sees it. Nothing happens without a mediator or a quorum. Raises LlmError, or RoundSuperseded after a
+        withdrawal.
+        """
         if self._mediator is None:
             return
 
@@ -174,7 +178,7 @@ class Room:
         return not self._pass.start.is_closing and any(openings[person].importing for person in self._pass.has_opened)
 
     def _may_add_options(self) -> bool:
-        """Return whether this pass may still add options.
+        """Return whether this pass may add options, as it may unless it closes a room that waits for people.
 
         Where people vote themselves, they would never see an option that is added at closing.
         """
@@ -182,9 +186,10 @@ class Room:
         return not (is_last and self._history.get_config().wait_for_people)
 
     def _may_propose(self, count: Count) -> bool:
-        """Return whether the mediator may propose a compromise of its own.
+        """Return whether the mediator may propose a compromise, rather than only explain the count.
 
-        Otherwise the count decides, and the text explains it.
+        While options can be added, it may if nothing leads, the leader is disputed, or an issue is open and no proposal
+        leads yet. In a rewrite, nothing must lead, and it must be the round's only pass.
         """
         asked = self._history.get_config(self._history.current).proposal
         if not self._may_add_options() or (asked.rules.options_closed and not asked.open_issues):
@@ -250,7 +255,11 @@ class Room:
         return any(not isinstance(submission, Vote) for submission in self._history.list_new_submissions())
 
     async def _prepare_closing(self, twins: Panel) -> Count:
-        """Hear the last messages, check every hard limit once more, and have the text word the result."""
+        """Return the final count before closing, from fresh ballots, so that every hard limit is checked once more.
+
+        A last pass first hears any new messages. If the mediator's record does not fit the winner, it is rewritten
+        once.
+        """
         debate = self._history.debate
         if self._config.has_debate and (debate.has_unheard or (debate.is_postponed and not is_closing(self._history))):
             await self._hold_pass(twins, PassStarted(is_closing=True))

@@ -235,7 +235,7 @@ class RoomHistory:
 
     @property
     def phase(self) -> RoomPhase:
-        """What the room is doing."""
+        """The step that the room is at: "understanding" for a draft, a step of a pass or a count, or "done"."""
         if self.status == "draft":
             return "understanding"
         if self.is_settled:
@@ -265,7 +265,7 @@ class RoomHistory:
         return self.last_count if self.last_count.result else None
 
     def awaits_acceptance(self, record: CountState) -> bool:
-        """Return whether the room is about a plan that only twins have reviewed, as of a round."""
+        """Return whether, as of a round, a plan was left to the twins to review, and nobody has asked to close it."""
         config = self.get_config(record)
         is_review = config.proposal.plan is not None and not config.wait_for_people
         return is_review and not self.get_submissions(record).select(CloseRequested)
@@ -328,7 +328,10 @@ class RoomHistory:
         return context
 
     def build_proposal(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Build what a round votes on, without what the context rules out. See `merge_candidates` for `draft`."""
+        """Build the question that a round votes on: all candidates, less those that the project's context rules out.
+
+        `draft` is an unchecked proposal of the mediator, in place of the one that stands.
+        """
         if record.result is None:
             return apply_context(self.merge_candidates(record, draft))
         if record.number not in self._proposals:
@@ -336,7 +339,7 @@ class RoomHistory:
         return self._proposals[record.number]
 
     def merge_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Build a round's proposal, with every candidate that twins, the mediator and people had added.
+        """Build a round's question, with every candidate that twins, the mediator and people had added.
 
         Args:
             draft: An unchecked proposal of the mediator, in place of the one that stands.
@@ -353,7 +356,10 @@ class RoomHistory:
         return merged.with_issues(issues)
 
     def merge_unparsed_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
+        """Build a round's question with all added candidates as they were proposed, without parsed times or prices.
+
+        `draft` is an unchecked proposal of the mediator, in place of the one that stands.
+        """
         end = record.result_event.version if record.result_event else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
@@ -405,7 +411,7 @@ class RoomHistory:
         return None
 
     def list_new_submissions(self) -> list[Submission]:
-        """Return the submissions that have yet to be counted."""
+        """Return the submissions since the current round began, without comments. A draft or closed room has none."""
         result = self.current.result
         if self.status in ("draft", "closed") or (result is not None and result.outcome == "cancelled"):
             return []

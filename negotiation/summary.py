@@ -61,7 +61,10 @@ def summarise_room(history: RoomHistory) -> Summary:
 
 
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
-    """Return the best attended times if none suits everybody, and the room now depends on its organiser."""
+    """Return the best attended times that the organiser may accept, if the last count had no winner.
+
+    There are none unless the room is closed, or is reopened and not secret.
+    """
     result = history.last_count.result
     if result is None or result.winner:
         return ()

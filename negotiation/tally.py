@@ -182,7 +182,7 @@ class _Teller:
 
     @property
     def awaits_first_answer(self) -> bool:
-        """Whether the room goes on waiting, and has had neither a decision nor anybody's own word."""
+        """Whether the room waits for people, none has voted or answered, and it is neither decided nor closing."""
         has_input = any(self.votes[person].is_given for person in self.proposal.participants)
         return self.waits and not (has_input or self._history.has_result or is_closing(self._history))
 
@@ -205,7 +205,10 @@ class _Teller:
                 yield ballot
 
     def hold_contest(self, known: Sequence[Pool], unrated: Collection[Target] = ()) -> _Contest:
-        """Apply the voting rule to the listed options, and put the mediator's proposal against their leader."""
+        """Apply the voting rule to the listed options, and put the mediator's proposal against their leader.
+
+        The task plans in `known` pools are reused. What is `unrated` cannot win.
+        """
         listed = self._count_listed(known, unrated)
         whole = self._add_mediated(listed)
         ending = find_winner(listed)
@@ -257,9 +260,10 @@ class _Teller:
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
     def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
-        """Count again without what too few have rated, if any of that would win.
+        """Return the contest `free`, or a recount without the `unrated` candidates if its winner has any of them.
 
-        What most are against does not win for lack of rivals.
+        The recount ends in "no_opinion" if nothing is left or most are against its winner, which must not win for lack
+        of rivals.
         """
         if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
             return free
@@ -380,7 +384,7 @@ def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
 
 
 def _list_targets(option: Option | None) -> set[Target]:
-    """Return what people rate of an option."""
+    """Return what a person rates of an option: the mediator's proposal as a whole, or else each candidate."""
     if option is None:
         return set()
     return {(MEDIATED, option.id)} if option.wording else set(option.parts)
@@ -408,9 +412,9 @@ def _withhold_winner(result: Result) -> Result:
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:
-    """Return whether the lack of a winner may be the server's doing.
+    """Return whether a winner may be missing only because the search was cut short or the count `has_gaps`.
 
-    A veto on a listed option holds whatever is missing.
+    A gap is a failure of the LLM, or a twin's incomplete ballot. A veto on a listed option holds whatever is missing.
     """
     if ending.winner:
         return False

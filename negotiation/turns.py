@@ -37,14 +37,17 @@ async def run_together[T](calls: Iterable[Coroutine[Any, Any, T]]) -> list[T]:
 
 
 def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
-    """Return whose twins may reply, in the order of their turns."""
+    """Return the participants among `members` whose twins may reply, sorted. Nobody if over `MAX_SPEAKERS` may."""
     seated = sorted(history.get_config(history.current).proposal.participants)
     speakers = [person for person in seated if person in members and history.debate.may_reply(person)]
     return speakers if len(speakers) <= MAX_SPEAKERS else []
 
 
 def draw_heard(history: RoomHistory) -> list[str]:
-    """Return the participants whose positions and notes are read. The room's seed fixes the draw."""
+    """Draw up to `MAX_HEARD` of the participants who have a position or a note, for an LLM to read.
+
+    The room's seed fixes the draw.
+    """
     config = history.get_config(history.current)
     debate = history.debate
     posted = {message.person for message in debate.list_messages() if message.kind == "position"}
@@ -55,7 +58,10 @@ def draw_heard(history: RoomHistory) -> list[str]:
 
 
 def list_heard(history: RoomHistory) -> list[Message]:
-    """Return the messages that an LLM reads, oldest first."""
+    """Return the messages that an LLM reads: the positions of `draw_heard`, and the latest comments and replies.
+
+    They are oldest first.
+    """
     drawn = draw_heard(history)
     messages = history.debate.list_messages()
     latest = [message.id for message in messages if message.kind != "position"][-_MAX_COMMENTS:]

@@ -117,6 +117,7 @@ def _describe_terms(proposal: RoomQuestion) -> list[str]:
 
 
 def _describe_rules(rules: RoomRules) -> Iterator[str]:
+    """Yield a phrase for each limit on tasks per person, and one if other options are welcome."""
     for bound, count in (("least", rules.min_tasks_each), ("most", rules.max_tasks_each)):
         if count:
             yield f"at {bound} {count} {'task' if count == 1 else 'tasks'} each"

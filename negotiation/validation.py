@@ -96,7 +96,7 @@ def _admit_veto(veto: Veto | None) -> Veto | None:
 
 
 def recall_ballot(person: str, submissions: Submissions, proposal: RoomQuestion) -> Ballot | None:
-    """Return the ballot of a twin that has not answered this time, or None if it never has."""
+    """Rebuild an absent twin's ballot from its earlier ones, for the current candidates. None if it never cast one."""
     ballots = submissions.log.ballots.get(person)
     if not ballots:
         return None
@@ -106,7 +106,7 @@ def recall_ballot(person: str, submissions: Submissions, proposal: RoomQuestion)
 
 
 def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuestion) -> Ballot:
-    """Return a new ballot with the earlier vetoes that the twin is no longer sure of. Their person is asked.
+    """Return the ballot with each earlier veto restored whose limit the twin now only doubts. Its person is asked.
 
     This happens when the LLM fails, or when a dish is added again without its ingredients.
     """
@@ -142,7 +142,7 @@ def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Ratin
 
 
 def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
-    """Return what the twin last found about each combination of current candidates."""
+    """Return the combinations of current candidates that clash for a person, by the last ballot that rated each."""
     clashes: list[Clash] = []
     for version, ballot in submissions.log.ballots[person]:
         rated = ballot.index_ratings().keys() - submissions.log.compare(version, submissions.version).removed.keys()

@@ -109,21 +109,26 @@ class Visibility:
         )
 
     def shows_author(self, submission: Submission) -> bool:
-        """Return whether the reader may know whose submission this is."""
+        """Return whether the reader may know whose submission this is.
+
+        For a vote, it must be their own, or they must see the votes cast by hand. For anything else, `is_signed`
+        decides.
+        """
         if isinstance(submission, Vote):
             return self.shows_votes or submission.person == self.reader.person
         return is_signed(submission)
 
     def _shows_message(self, message: Message) -> bool:
-        """Return whether the reader may see a message.
+        """Return whether the reader may see a message: insiders see people's, and with `shows_prose` also twins'.
 
-        Somebody who has left still sees their own, so that they can withdraw them.
+        Everybody sees their own, even after leaving, so that they can withdraw them.
         """
         if message.person == self.reader.person:
             return True
         return self.shows_prose if message.by_twin else self.reader.insider
 
     def _publish(self, message: Message, *, is_withdrawn: bool = False) -> PublicMessage:
+        """Convert a message into its public form for this reader, with its author's name."""
         name = self._config.format_names([message.person])
         return publish_message(message, name, self.reader.person, is_withdrawn=is_withdrawn)
 
@@ -161,7 +166,10 @@ class Visibility:
         return list(filter(None, map(self.publish_option, self.round.options))) if self._is_counted else []
 
     def publish_option(self, option: Option | None) -> Option | None:
-        """Return an option of any round, or None if it is hidden."""
+        """Return an option of any round, or None if it comes from a withdrawn message or a hidden or unchecked draft.
+
+        A guest gets it without the mediator's wording, unless the room admits guests.
+        """
         if option is None or not all(map(self._shows_candidate, _list_candidates(option))):
             return None
         if option.wording and option.id not in self._standing_proposals:
@@ -243,7 +251,7 @@ class Visibility:
         return HandVotes(self, self.round)
 
     def find_own_ballot(self) -> PublicBallot | None:
-        """Return the reader's ballot as the round counted it."""
+        """Return the reader's counted ballot, limited to the visible options. None without a ballot or options."""
         ballot = self.round.counted.get(self.reader.person or "")
         shown = {option.id for option in self.options}
         if ballot is None or not shown:
@@ -252,7 +260,10 @@ class Visibility:
         return PublicBallot.pick(ballot.replace(ratings=ratings))
 
     def list_totals(self) -> list[OptionTotal]:
-        """Return one total per option. Those of task splits would show who cannot do what."""
+        """Return for each visible option whether it is vetoed or, if the reader may see that, its mean score.
+
+        Means of sealed ballots are rounded. A room with tasks gets no totals, as they would show who cannot do what.
+        """
         proposal = self.history.get_config(self.round).proposal
         if proposal.tasks:
             return []
@@ -346,7 +357,10 @@ class Visibility:
         return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))
 
     def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
-        """Name the smallest vetoed parts. Tasks are left out: people veto only their own, so a part would name them."""
+        """Return the sorted labels of the visible vetoed candidates, and of options that are vetoed only as a whole.
+
+        Tasks are left out: people veto only their own, so a part would name them.
+        """
         vetoes = result.tally.vetoes
         if not vetoes:
             return ()
@@ -480,7 +494,7 @@ def _label_whole(option: Option, proposal: RoomQuestion) -> str:
 
 
 def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskShare]:
-    """Yield a row for everybody who could have got a task."""
+    """Yield the tasks and total hours that the winner gives each person who could have got a task."""
     hours = sum_hours(proposal, winner.choices)
     parts = winner.parts
     names = {candidate.id: candidate.label for task in proposal.tasks for candidate in task.candidates}

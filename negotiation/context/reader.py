@@ -57,7 +57,10 @@ class ContextReader:
     model: ChatModel | None = None
 
     async def read(self, proposal: RoomQuestion, sources: Sequence[ContextSource]) -> ProjectContext:
-        """Find the rules that bind a proposal. `sources` are oldest first."""
+        """Return the rules and earlier decisions in `sources` (oldest first) that bear on a question.
+
+        If the LLM fails, they are read without it, and `llm_failure` is set.
+        """
         if self.model is None or not fit_prompt(sources):
             return build_context(proposal, sources, None)
         try:
@@ -81,6 +84,7 @@ class ContextReader:
             return context.replace(llm_failure=error.failure)
 
         def add_judgements(rule: ContextRule) -> ContextRule:
+            """Return the rule with the LLM's judgements on the new options appended."""
             judge = judge_answers if isinstance(rule, Precedent) else _list_judgements
             added: list[RuleJudgement] = []
             for output in outputs:
@@ -158,7 +162,7 @@ READ_CONTEXT = Job("parse", llm=_read_with_llm, cached=False)
 
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
-    """Return the sources that the LLM is given, in order. Later ones take precedence."""
+    """Return the newest sources that fit into `_MAX_PROMPT_CHARACTERS`, in their original order."""
     newest_first = (source for source in reversed(sources) if source != UNCHECKED_DECISIONS)
     kept = take_fitting(newest_first, lambda source: len(source.quote), _MAX_PROMPT_CHARACTERS)
     return tuple(reversed(kept))
@@ -233,7 +237,10 @@ def list_decision_ids(sources: Sequence[ContextSource]) -> tuple[str, ...]:
 
 
 def compute_digest(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> str:
-    """Hash what a reading depends on. Of decisions it notes only whether there are any."""
+    """Hash the sources, issue names and option labels, to tell when the context has to be read again.
+
+    Of decisions it notes only whether there are any. Without sources it is "".
+    """
     texts = [f"{source.source} {source.quote}" for source in sources if source.origin != "result"]
     names = (issue.name for issue in proposal.issues)
     return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if sources else ""
@@ -290,12 +297,15 @@ def _write_input(proposal: RoomQuestion, sources: Sequence[ContextSource], label
 
 
 def _binds_everything(value: ContextValue) -> bool:
-    """Return whether an entry applies whatever the question is about."""
+    """Return whether an entry applies to every question: an exclusion, a fact, or a budget without a topic."""
     return isinstance(value, ProjectExclusion | ProjectFact) or (isinstance(value, ProjectBudget) and not value.topic)
 
 
 def _find_issues(value: ContextValue, proposal: RoomQuestion) -> tuple[str, ...]:
-    """Return the names of the issues that an entry's topic names, if any. What an LLM finds takes precedence."""
+    """Return the names of the issues to which a project's entry applies, by matching its topic and options.
+
+    One that applies to every question gets all issues but tasks. What an LLM finds takes precedence.
+    """
     issues = proposal.shared_issues
     if isinstance(value, ProjectExclusion | ProjectFact) or _binds_everything(value):
         return tuple(issue.name for issue in issues)
@@ -316,7 +326,7 @@ def _find_issues(value: ContextValue, proposal: RoomQuestion) -> tuple[str, ...]
 
 
 def _verify_rule(output: RuleOutput, source: ContextSource, proposal: RoomQuestion) -> ContextRule:
-    """Convert the LLM's output. A typed entry keeps its own value and text.
+    """Build a rule from the LLM's output, checked against its source. A source with a `value` keeps that and its text.
 
     Raises:
         ValueError: The output is incomplete, or its source does not say it.
@@ -342,7 +352,7 @@ def list_options(proposal: RoomQuestion, issue: Issue) -> tuple[Candidate, ...]:
 
 
 def _list_judgements(output: RuleOutput, proposal: RoomQuestion) -> tuple[RuleJudgement, ...]:
-    """Return the output's findings on options that exist."""
+    """Return "violated" or "met" for each option of the question that the LLM's output lists as such."""
     violated = [split_words(label) for label in output.violated]
     met = [split_words(label) for label in output.met]
 
@@ -401,9 +411,10 @@ def inherit_context(revision: RoomQuestion, previous: RoomQuestion) -> RoomQuest
 async def read_plan_context(
     reader: ContextReader, proposal: RoomQuestion, sources: Sequence[ContextSource]
 ) -> ProjectContext:
-    """Judge the items that the proposal's own context has not seen, or all of them if a source is new.
+    """Return the project's rules for a plan, with a judgement of its items against them.
 
-    The result's `judged` has a hash of each item and source, if an LLM has read them all.
+    Items that the question's present context has judged keep their judgements, unless a source is new. The result's
+    `judged` has a hash of each item and source, if an LLM has read them all.
     """
     (issue,) = proposal.issues
     plan = proposal.plan or Plan()

@@ -29,7 +29,10 @@ _MAX_RELATED = 3
 
 
 def list_effects(context: ProjectContext, result: Result) -> dict[Precedent, Effect]:
-    """Return what a result that closes its room does to each precedent."""
+    """Return whether a closing result replaces each earlier decision that the room may revisit, or why not.
+
+    If too few took part to overturn one of them, it replaces none.
+    """
     effects: dict[Precedent, Effect] = {}
     for precedent in context.precedents:
         if precedent.is_revisited is not False:
@@ -134,7 +137,7 @@ def _quote(precedent: Precedent) -> str:
 def find_precedents(
     proposal: RoomQuestion, readings: Mapping[DecisionSource, Sequence[RuleOutput] | None]
 ) -> list[Precedent]:
-    """Return what a question puts in doubt. A plan overturns nothing.
+    """Return the earlier decisions that a question names, repeats or may overturn. A plan overturns nothing.
 
     Args:
         readings: What the LLM found in each decision, or None if none has read it.
@@ -162,7 +165,10 @@ def find_precedents(
 
 
 def judge_answers(output: RuleOutput, proposal: RoomQuestion) -> list[RuleJudgement]:
-    """Return whether each answer overturns a decision. Unlike a rule, a decision can also be broken by "no"."""
+    """Judge each candidate of the output's issues: "violated" if the LLM says it overturns a decision, else "met".
+
+    Unlike a rule, a decision can also be broken by "no".
+    """
     violated = [split_words(label) for label in output.violated]
     judgements = []
     for number, issue in enumerate(proposal.issues, 1):
@@ -193,6 +199,7 @@ def _read_outputs(source: DecisionSource, outputs: Sequence[RuleOutput], proposa
 
 
 def _build_precedent(source: DecisionSource) -> Precedent:
+    """Convert a logged decision, or one item of it, into a precedent that has no issues or judgements yet."""
     return Precedent(
         **dict(source.to_citation()),
         issues=(),

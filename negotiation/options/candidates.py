@@ -59,9 +59,9 @@ def resolve_option(option: Option, proposal: RoomQuestion) -> Option | None:
 
 
 def _takes_additions(issue: ListIssue, asked: RoomQuestion) -> bool:
-    """Return whether proposed candidates may be added to an issue.
+    """Return whether proposed candidates may be added to an issue, as they always may to an open one.
 
-    In a deadlock, twins may also add to a listed choice, unless it is the choice of a budget.
+    In a deadlock, twins may also add to a listed choice, unless its options are closed or it is the choice of a budget.
     """
     if issue.is_open(asked.rules):
         return True

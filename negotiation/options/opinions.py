@@ -149,7 +149,10 @@ class Eligibility:
 
 
 def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> IneligibleReason | None:
-    """Return why a candidate cannot win, or None. Others cannot refuse a task for somebody, nor refuse a "no"."""
+    """Return why a candidate cannot win, or None: it is past, too few rated it, or most refuse it.
+
+    Losing to "none of these" counts as refused. Others cannot refuse a task for somebody, nor refuse a "no".
+    """
     if _has_passed(issue, candidate, None, opinions):
         return "past"
     if (issue.name, candidate.id) in opinions.unrated:
@@ -223,7 +226,10 @@ def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBa
 
 
 def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:
-    """Return those of whom "most" are counted. Optional people who cannot come do not keep the others from meeting."""
+    """Return the voters of whom a majority can refuse a candidate of this issue.
+
+    For times, optional people are left out unless all are optional, so that they do not keep the others from meeting.
+    """
     voters = opinions.voters
     optional = set(opinions.proposal.optional)
     if optional and issue.offers_times and not optional.issuperset(opinions.proposal.participants):

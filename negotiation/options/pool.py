@@ -430,7 +430,7 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], limit: int) -> tup
 
 
 def _compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
-    """Select up to 16 of the combinations."""
+    """Build options for up to 16 combinations: the fairest compromises, then the group's and people's favourites."""
     if not len(combined):
         return []
     points = _score_combinations(opinions, combined).round(9)
@@ -438,7 +438,10 @@ def _compose_options(opinions: Opinions, combined: Combinations) -> list[Option]
 
 
 def _select_best(points: FloatArray) -> list[int]:
-    """Return the columns of up to 16 combinations, given their scores with shape (people, combinations)."""
+    """Return the columns of up to 16 combinations, given their scores with shape (people, combinations).
+
+    The fairest compromises come first, then the best by sum, by minimum, by Nash product and for each person.
+    """
     points = np.ascontiguousarray(points)
     total = points.sum(axis=0)
     criteria = np.vstack([total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), points])
@@ -474,7 +477,10 @@ def _score_choices(opinions: Opinions, choices: Sequence[Choice]) -> FloatArray:
 
 
 def _rank(values: FloatArray, secondary: FloatArray | None = None, limit: int = _MAX_COMPOSED) -> list[int]:
-    """Return the indices of the highest values, rounded so that summation order cannot break a tie."""
+    """Return the indices of the `limit` highest values, highest first, with ties broken by `secondary`.
+
+    Values are rounded, so that the order of summation cannot break a tie.
+    """
     rounded = values.round(9)
     last = -min(limit, len(values))
     [leading] = (rounded >= np.partition(rounded, last)[last]).nonzero()

@@ -54,7 +54,7 @@ class RoomConflict:
 
     @property
     def label(self) -> str:
-        """The parts that are affected."""
+        """The parts of the decision or vote that are in conflict, as a title."""
         affected = {(cause.issue, cause.candidate) for cause in self.causes}
         choices = []
         for choice in self.query.choices:
@@ -81,7 +81,7 @@ class RoomConflict:
 
 
 async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, now: datetime) -> RoomConflict | None:
-    """Check a closed room's decision, or the person's vote in an open room.
+    """Return what a person's twin has against a closed room's decision, or their vote in an open room, or None.
 
     What is over, what the person has accepted and what the decision has already counted are no conflict.
 
@@ -139,7 +139,10 @@ def span_decisions(closings: Sequence[Closing]) -> Span | None:
 
 
 def add_margin(start: datetime, end: datetime) -> Span:
-    """Widen a time by half of what a matcher sees around it. Whole days get more, as they shift between time zones."""
+    """Widen a time by 6 hours on each side, which is half of what a matcher sees around it.
+
+    Whole days and times without a length get 26 hours, as days shift between time zones.
+    """
     margin = timedelta(hours=6 if timedelta() < end - start < timedelta(hours=23) else 26)
     first, last = sorted(min(max(moment, ANY_TIME[0]), ANY_TIME[1]) for moment in (start, end))
     return first - margin, last + margin
@@ -179,7 +182,10 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
 
 
 def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now: datetime) -> ConflictQuery:
-    """Ask about what lies ahead of a person. The question as it was first `asked` supplies the project's notes."""
+    """Build the query with which a twin checks the parts of a decision that its person has yet to attend.
+
+    The question as it was first `asked` supplies the project's notes.
+    """
     return ConflictQuery(
         proposal=closing.proposal.replace(context=asked.context, description=asked.description),
         choices=_drop_past(closing.list_attended(person), closing.proposal, now),
@@ -258,9 +264,10 @@ def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) 
 
 
 def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bool:
-    """Return whether the person's own vote or answers already deal with a cause of conflict.
+    """Return whether the person has said yes to the candidate despite this cause of conflict.
 
-    Somebody who voted against the winner needs no reminder that they dislike it.
+    A soft cause also counts as accepted if they voted against the candidate: they need no reminder that they dislike
+    it.
     """
     target = cause.issue, cause.candidate
     if cause.kind == "soft" and target in own.marks and own.marks[target].mark.score < NO_OPINION:

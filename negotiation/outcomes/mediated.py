@@ -32,12 +32,15 @@ _PLAUSIBLE_SCORES = (1.0, 4.0)
 
 
 def is_known(rating: Rating) -> bool:
-    """Return whether a rating is a person's own, or that of a twin that knows."""
+    """Return whether a rating is more than a guess: a clear opinion, or based on what the person stated."""
     return rating.is_clear or (rating.basis == "stated" and not rating.predicted)
 
 
 def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
-    """Return the mediator's proposal with dates for its tasks, or else None and the term that it breaks."""
+    """Check the mediator's proposal against the question's issues, rules, times and budgets.
+
+    Return it with dates for its tasks and "", or else None and a sentence on what it breaks.
+    """
     proposal = opinions.proposal
     if proposal.mediated is None:
         return None, "It must answer every issue, with options that are still on offer."
@@ -77,7 +80,10 @@ def _find_breach(option: Option, proposal: RoomQuestion) -> str:
 
 
 def _check_choice(choice: Choice, issue: Issue, *, has_ceiling: bool) -> str:
-    """Return a sentence on how a choice breaks its issue's seats, time or budget, or "" if it does not."""
+    """Return a sentence on how a choice breaks its issue's seats, time or budget, or "" if it does not.
+
+    `has_ceiling` says that the option also chooses a budget, so that a new candidate among priced ones needs a price.
+    """
     seats = issue.seats if isinstance(issue, SubsetIssue) else 1
     if seats and not min(seats, len(issue.candidates)) <= len(choice.candidates) <= seats:
         return f"It must choose exactly {seats} for “{issue.name}”."
@@ -123,11 +129,14 @@ class Challenge:
 
     @property
     def is_possible(self) -> bool:
-        """Whether nobody vetoes it."""
+        """Whether the proposal is neither vetoed nor past."""
         return self.option.id in self.inputs.viable
 
     def find_failure(self, supposed: Mapping[str, float] | None = None) -> str:
-        """Return why it does not win, or "" if it does. `supposed` scores replace those people's ratings of it."""
+        """Return why the proposal does not win, or "" if it does: a veto, no majority, or a better liked leader.
+
+        `supposed` has scores, by person, to use in place of their ratings of the proposal.
+        """
         if not self.is_possible:
             return "It is not possible for everybody."
 
@@ -143,7 +152,7 @@ class Challenge:
         return ""
 
     def list_decisive_guesses(self) -> list[str]:
-        """Return the people whose rating of it is a guess, if theirs could decide whether it wins."""
+        """Return all whose rating of the proposal is a guess, if together they could tip the result. Else nobody."""
         ratings = self.inputs.collect_ratings(self.option)
         unsure = [person for person, rating in ratings.items() if not is_known(rating)]
         failures = {bool(self.find_failure(dict.fromkeys(unsure, score))) for score in _PLAUSIBLE_SCORES}

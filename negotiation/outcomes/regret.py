@@ -116,7 +116,7 @@ class _Contest:
         return self.inputs.opinions.get_rating(person, self.issue.name, candidate.id)
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
-        """Return whether further ratings could make a candidate win.
+        """Return whether more ratings could make a candidate win: it is a real option, and not vetoed or past.
 
         One that the first to answer refuse can still win, until those who refuse it are most of all voters.
         """
@@ -139,7 +139,10 @@ class _Contest:
         return not offered.isdisjoint(self.inputs.viable)
 
     def _list_duels(self, candidates: Sequence[Candidate], means: FloatArray) -> list[tuple[int, int]]:
-        """Return the pairs of columns whose order decides the issue. What was chosen comes first in each."""
+        """Return the head-to-head contests that decide the issue, as (winner, rival) indices into `candidates`.
+
+        `means` has each candidate's mean score. `_NOTHING` stands for doing without.
+        """
         issue = self.issue
         ranked: list[int] = np.argsort(-means, kind="stable").tolist()
         inside = [column for column in ranked if candidates[column].id in self.chosen]
@@ -155,7 +158,7 @@ class _Contest:
         return [(inside[-1], rival) for rival in outside] + [(column, outside[0]) for column in inside[:-1]]
 
     def _measure_regrets(self, draws: FloatArray, duels: Sequence[tuple[int, int]]) -> FloatArray:
-        """Return the expected regret that each candidate is part of, or zeros if all of it does not matter.
+        """Return each candidate's highest expected regret in any of its duels, or 0 where that is negligible.
 
         Args:
             draws: Plausible scores, with shape (draws, people, candidates).

@@ -71,7 +71,10 @@ def _list_voted(history: RoomHistory, record: CountState, result: Result, votes:
 
 
 def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:
-    """Return the voters for whom a round with this `result` has no reason to wait. Never publish it."""
+    """Return who has answered a round: by a current, undoubted vote, or through a twin that knows enough.
+
+    Never publish it.
+    """
     return _list_answered(history, record, result, _read_votes(history, record))
 
 
@@ -127,7 +130,7 @@ def _knows_enough(record: CountState, person: str, options: Collection[str], ask
 
 
 def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
-    """Return what is not vetoed, and most of those who answered have not rated, with who they are.
+    """Return the unvetoed candidates and proposal that most who answered have not rated, each with those people.
 
     A twin has answered if it knows all that the organiser listed. A task is rated only by whoever would do it.
     """

@@ -116,7 +116,11 @@ def find_winner(inputs: TallyInput) -> Ending:
 
 
 def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()) -> Ending:
-    """Return whether a winner stands, and how. Voters without an opinion lower the quorum; absent ones do not."""
+    """Return how a count with this winner ends: decided, decided by few, tied, or without a quorum or an opinion.
+
+    `drawn` has the IDs of the options in a random tie-break. Voters without an opinion lower the quorum; absent ones do
+    not.
+    """
     config = inputs.config
     proposal = inputs.proposal
     silent = len(list_silent(inputs))
@@ -163,7 +167,7 @@ def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieB
 
 
 def _find_obstacle(inputs: TallyInput, matrix: BallotMatrix) -> Outcome | None:
-    """Return why there is nothing to apply the rule to, if that is so."""
+    """Return the outcome that pre-empts the voting rule, such as "no_quorum" or "all_vetoed", or None."""
     if inputs.pool.tasks.shortfall:
         return "all_vetoed"
     if not inputs.options:
@@ -237,7 +241,7 @@ def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
     """Return whether a draw among these option IDs has to be reported as a tie.
 
-    A tie-break among times or assignments that everybody scores equally is not reported as a tie.
+    It has, unless they differ only in times, sets or assignments, and each person scores them alike.
     """
     for ballot in inputs.counted:
         scores = {rating.score for rating in ballot.ratings if rating.option in drawn}
@@ -272,6 +276,7 @@ def keep_standing(
     consents = has_voted and _is_in_favour(ballot, options)
 
     def stands(objection: Objection) -> bool:
+        """Return whether an objection holds: a dislike until a vote for the plan, others while vetoed or in doubt."""
         if objection.kind == "dislike":
             return not consents
         if objection.is_violation or rating.veto:
@@ -282,7 +287,10 @@ def keep_standing(
 
 
 def list_blockers(inputs: TallyInput) -> list[Blocker]:
-    """Return what people's objections block, in the order of the items. Empty unless the room reviews a plan."""
+    """Return the plan's items that break a limit, need somebody who is unavailable, or are disliked by most.
+
+    They are in the plan's order, once for each cause. Empty unless the room reviews a plan.
+    """
     plan = inputs.proposal.plan
     if plan is None:
         return []
@@ -305,10 +313,11 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
 
 
 def list_contenders(inputs: TallyInput) -> list[str]:
-    """Return the IDs of the eligible options, less the answer to a plan that its items rule out.
+    """Return the IDs of the eligible options among which the voting rule chooses.
 
-    Whoever rejects the plan by hand sides with each item's opponents, or their vote would dilute that majority.
-    The voting rule decides only if there is no such majority, and half of those who answered reject it by hand.
+    For a plan, "yes" is left out if an item is blocked or most oppose it. Whoever rejects the plan by hand sides with
+    each item's opponents, or their vote would dilute that majority. Otherwise "no" is left out, if "yes" is possible
+    and fewer than half of those who answered reject it by hand.
     """
     if inputs.proposal.plan is None:
         return inputs.eligibility.ids

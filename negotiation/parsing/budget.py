@@ -65,7 +65,10 @@ def _is_guaranteed(issues: tuple[Issue, ...], limit: Price, group_size: int) -> 
 
 
 def _get_cost(candidate: Candidate, limit: Price, group_size: int) -> float | None:
-    """Return the highest comparable price. A missing currency or unit is taken to be the other side's."""
+    """Return a candidate's highest price in the unit of the limit. A missing currency or unit matches any.
+
+    Return None if no price is comparable, one is disputed, or the candidate is itself a budget.
+    """
     if candidate.ceiling is not None:
         return None
     if any(price.disputed for price in candidate.attributes.prices):

@@ -104,14 +104,14 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
 
 
 def check_given(issues: Sequence[IssueRequest]) -> None:
-    """Raise RequestError (400) for an option whose time cannot be used."""
+    """Raise RequestError (400) if the start and end of any given option fail `check_time`."""
     for issue in issues:
         for option in issue.options:
             check_time(option.label, option.start, option.end)
 
 
 def check_time(label: str, start: datetime | None, end: datetime | None) -> None:
-    """Raise RequestError (400) unless the time is absent, or can be looked up in calendars.
+    """Raise RequestError (400) for half a time, or one that is backwards, over a year long or in unsupported years.
 
     Args:
         label: The name of what takes place, for the error message.
@@ -135,7 +135,7 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
 
 
 def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None:
-    """Raise RequestError (400) unless these issues fit in one room."""
+    """Raise RequestError (400) if the issues are too many for one room, share a name, or fail their own check."""
     tasks = sum(issue.subject_kind == "task" for issue in issues)
     if len(issues) - tasks > MAX_ISSUES or tasks > MAX_TASKS:
         raise RequestError(
@@ -225,10 +225,10 @@ def make_period(start: date, end: date) -> Period:
 def _release_times(
     tasks: Sequence[AssignmentIssue], period: Period | None, zone: ZoneInfo
 ) -> Iterator[AssignmentIssue]:
-    """Keep a time that was read from the text only for a shift.
+    """Yield the tasks, each without its fixed start and end unless it is a shift.
 
     Beside a period, a time that all tasks share is the occasion that they prepare. Hours of work within a longer time
-    do not take all of it, so that is their period.
+    do not take all of it, so that becomes their period.
     """
     is_occasion = period is not None and period.start < period.end and len({task.subject.timing for task in tasks}) == 1
     for task in tasks:

@@ -56,7 +56,7 @@ class ParseRequest(Value):
         )
 
     def find_participant(self, name: str) -> str | None:
-        """Return the one participant who has this ID, name or first name."""
+        """Return the ID of the participant with this ID, name or first name, or None if none or several match."""
         if name in self.participants:
             return name
         wanted = name.strip().casefold()
@@ -111,7 +111,7 @@ class QuestionParser(Protocol):
     """Turns a question into typed issues, with an LLM or offline."""
 
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        """Parse a question, and type the labels of any given issues. Explicitly given values are kept.
+        """Parse a question into issues, or add times, prices and other details to the given ones. Given values stay.
 
         Raises:
             RequestError: The given issues are invalid, or the question cannot be put to a room.

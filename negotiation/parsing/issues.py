@@ -122,13 +122,16 @@ def make_yes_no(plan: Candidate) -> YesNoIssue:
 def make_proposal_question(
     intent: Intent, request: ParseRequest, parsed_by: Literal["rules", "model"], title: str = ""
 ) -> ParsedQuestion:
-    """Mark a question as being about a whole proposal, whose items `negotiation.plans` then reads."""
+    """Return a placeholder for a question about a plan: one yes/no issue, marked with the `intent`.
+
+    `negotiation.plans` then reads the plan's items.
+    """
     issue = make_yes_no(Candidate(id="plan", label=shorten(request.question, 190, placeholder="…")))
     return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by=parsed_by, intent=intent, title=title)
 
 
 def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issue:
-    """List the slots of a window. If any whole day will do, the twins propose the days instead.
+    """Build a time issue with a window's slots as candidates. If any whole day will do, twins propose the days.
 
     Raises:
         RequestError: No slot fits in the window.
@@ -164,7 +167,10 @@ def number_duplicates(issues: Iterable[Issue]) -> tuple[Issue, ...]:
 
 
 def derive_subject_id(label: str) -> str:
-    """Hash a subject's label. Erasure removes names from labels but keeps IDs, so the ID must not repeat it."""
+    """Derive the ID of a task, or of what a yes/no issue asks about, as a hash of its label.
+
+    Erasure removes names from labels but keeps IDs, so the ID must not repeat the label.
+    """
     return derive_id("subject", label).hex[:16]
 
 
@@ -241,11 +247,13 @@ def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
 
 
 def _make_day_slot(first: date, last: date, zone: ZoneInfo) -> Candidate:
+    """Build a candidate for the whole days from `first` to `last`, labelled with their dates."""
     label = " to ".join(f"{day:%A} {day.day} {day:%B}" for day in sorted({first, last})) + f" {last:%Y}"
     return make_candidate(label, (), span_days(first, last, zone), _ONLY_A_TIME)
 
 
 def _make_hour_slot(day: date, hours: Hours, zone: ZoneInfo, *, fallback: bool = False) -> Candidate:
+    """Build a candidate for these hours of a day. `fallback` marks it as a second choice."""
     start, end = (time(minutes // 60 % 24, minutes % 60) for minutes in hours)
     label = f"{day:%A} {day.day} {day:%B %Y}, {start:%H:%M} to {end:%H:%M}"
     return make_candidate(label, (), span_hours(day, start, end, zone), _ONLY_A_TIME, fallback=fallback)

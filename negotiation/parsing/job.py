@@ -15,7 +15,7 @@ from parley.ports import ChatModel
 
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
-    """Return a parser that uses the model, if there is one. Only a question without given issues depends on it."""
+    """Return a parser that uses the model, or the offline parser if there is none."""
     return _LlmParser(model) if model else OfflineQuestionParser()
 
 
@@ -27,6 +27,7 @@ class _LlmParser(QuestionParser):
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
+        """Parse with the model. On LlmError, parse offline if the issues are given, and otherwise raise it."""
         try:
             return await PARSE.run(self.model, request)
         except LlmError:

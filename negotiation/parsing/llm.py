@@ -284,7 +284,10 @@ def convert_option(output: OptionOutput, request: ParseRequest) -> Candidate:
 
 
 def check_citations(rules: Sequence[RuleOutput], sources: Sequence[ContextSource], issues: int) -> None:
-    """Raise ValueError if a rule misquotes its source, or has the number of no source or of none of the `issues`."""
+    """Raise ValueError if a rule misquotes its source, or cites a source or an issue that does not exist.
+
+    `issues` is the number of issues. Both are numbered from 1.
+    """
     for rule in rules:
         source = get_numbered(sources, rule.source, "item of `context`")
         require_numbers(rule.issues, range(1, issues + 1), "issue")
@@ -331,6 +334,7 @@ def _write_input(request: ParseRequest) -> dict[str, object]:
 
 
 def _write_option(option: OptionRequest) -> dict[str, object]:
+    """Return a given option as the model's input, without its ID and default values."""
     return option.model_dump(mode="json", exclude={"id"}, exclude_defaults=True)
 
 
@@ -402,6 +406,7 @@ class _Converter:
         return merge_issue(given, self._convert_issue(output, given.options), self._request)
 
     def _convert_issue(self, output: IssueOutput, given: tuple[OptionRequest, ...] = ()) -> Issue:
+        """Build the choice, open time, task or yes/no issue that the model returned, for any `given` options."""
         match output:
             case ChoiceOutput():
                 return self._convert_choice(output, given)

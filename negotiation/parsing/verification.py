@@ -88,6 +88,7 @@ def _keeps_price(parsed: Sequence[Price], written: Sequence[Price]) -> bool:
     total = sum(price.amount for price in written)
 
     def agrees(price: Price, stated: Price) -> bool:
+        """Return whether a price has the stated amount or the sum of all, in a compatible currency and unit."""
         return (
             price.amount in (stated.amount, total)
             and stated.currency in (price.currency, None, "USD")

@@ -166,9 +166,10 @@ def _add_days(issue: TimeIssue, asked: RoomQuestion) -> Issue:
 
 
 def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings) -> list[Mark]:
-    """Return the person's marks as their ballot may show them.
+    """Return the person's marks with which to fill in their ballot form. "Impossible" shows as a no.
 
-    Sending the form unchanged must lift no limit, so a yes is left out if there is one that it does not cover.
+    Sending the form unchanged must lift no limit, so a yes is left out if their twin's `ratings` cite one that it does
+    not cover.
     """
     own = OwnVote(person, submissions)
     marks = []

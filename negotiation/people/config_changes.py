@@ -122,14 +122,17 @@ def has_expected_size(config: RoomConfig) -> bool:
 
 
 def can_leave(config: RoomConfig, person: str) -> bool:
-    """Return False if no voter would be left, or one person whose preferences the result would reveal."""
+    """Return whether two voters would be left without the person, or the organiser of a room that awaits people.
+
+    The result would reveal the preferences of a lone voter.
+    """
     others = [other for other in config.proposal.participants if other != person]
     is_waiting_for_others = config.wait_for_people and others == [config.opened_by]
     return config.proposal.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
 
 
 def check_can_remove(config: RoomConfig, person: str) -> None:
-    """Raise RequestError (409) if the room cannot do without the person."""
+    """Raise RequestError (409) if too few voters would be left without the person. See `can_leave`."""
     if not can_leave(config, person):
         raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
 

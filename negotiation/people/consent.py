@@ -55,7 +55,7 @@ class Listing(NamedTuple):
         return self.candidate.is_choice and not (self.issue.declines(self.candidate) or self.candidate.given_up)
 
     def has_terms_of(self, other: "Listing") -> bool:
-        """Return whether accepting either means agreeing to the same."""
+        """Return whether both offer the same thing with the same details and goal or, for tasks, the same demands."""
         if isinstance(self.issue, AssignmentIssue) and isinstance(other.issue, AssignmentIssue):
             return (self.subject, self.issue.demands) == (other.subject, other.issue.demands)
         return (self.subject, self.issue.goal) == (other.subject, other.issue.goal)
@@ -88,14 +88,20 @@ class IssueDiff:
         self.added = _find_missing(self.after, self.before)
 
     def identify(self, target: Target) -> Hashable:
-        """Return what is equal for an earlier candidate and its copies in any version: their name and time."""
+        """Return a key that identifies an earlier candidate across versions: its name and time.
+
+        One that is unknown or cannot be vetoed is identified by its target.
+        """
         listing = self.before.get(target)
         if listing is None or not listing.can_be_vetoed:
             return target
         return listing.name, listing.subject.timing
 
     def list_heirs(self, target: Target) -> list[Target]:
-        """Return the other candidates against which a veto of an earlier one holds."""
+        """Return the added candidates that inherit a veto of an earlier one: by the same name, or an overlapping time.
+
+        For a removed candidate, this includes the ID that it would get if somebody proposed it again.
+        """
         old = self.before.get(target)
         if old is None or not old.can_be_vetoed:
             return []
@@ -140,7 +146,10 @@ class Consent(NamedTuple):
         return joined
 
     def settle(self, rating: Rating) -> Rating:
-        """Return a rating on a candidate without what is covered. A veto ends only if all of its causes are."""
+        """Return a rating without the doubts that the person has accepted.
+
+        A veto ends, leaving a neutral score, only if they have accepted all of its causes.
+        """
         if self is NO_CONSENT or not rating.obstacles or (rating.veto and not rating.violations <= self.violations):
             return rating
         unknown = tuple(id for id in rating.unknown_limits if id not in self.doubts)
@@ -188,7 +197,7 @@ class ConsentLog:
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
 
     def record(self, stored: StoredEvent) -> None:
-        """Take in the next event of the room's stream."""
+        """Note the issues, options or ballot in the next event, or which of them a vote or question rests on."""
         match stored.event:
             case RoomOpened(config=config):
                 self._issues.append(config.proposal.issues)
@@ -230,7 +239,10 @@ class ConsentLog:
         return target in self._shown[id] or target in self.compare(version, version).after
 
     def find_vote_consent(self, id: str, target: Target) -> Consent:
-        """Return what a yes covers in the vote with this journal ID. It never covers a booking."""
+        """Return the limits that a yes to `target` overrides, in the vote with this journal ID.
+
+        Those are the doubts and violations in the twin's ballot that the vote responds to, but never a booking.
+        """
         doubts = {*get_args(PendingReason)}
         cast = self._bases[id].findings.ballot
         if cast and not cast.importing:
@@ -251,7 +263,11 @@ class ConsentLog:
         return Consent(frozenset(doubts | violations), frozenset(violations), frozenset(joint))
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:
-        """Return what the answer with this journal ID covers: the evidence that was `asked` about, as it was."""
+        """Return the limits that a yes to `target` overrides, in the answer with this journal ID.
+
+        Those are the evidence IDs that were `asked` about. One that was only a doubt then is not accepted as a
+        violation.
+        """
         ratings = self._list_ratings(id, target)
         doubts = frozenset(asked)
         if not self._bases[id].is_question:

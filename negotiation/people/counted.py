@@ -98,7 +98,10 @@ class _Marker:
         return tuple(self._inherit_veto(rating, listing, vetoes) for listing, rating in rated)
 
     def rate_mediated(self, option: Option) -> Rating:
-        """Rate the wording of the mediator's proposal. Rewording it does not undo a person's veto."""
+        """Return the twin's rating of the mediator's proposal, with the person's own marks applied.
+
+        Rewording a proposal does not undo their veto of it.
+        """
         target = MEDIATED, option.id
         rating = self._apply_marks(self._settle(target), target)
         times = [part for issue, part in self.proposal.list_parts(option) if issue.is_time(part)]
@@ -169,7 +172,11 @@ class _Marker:
         return None
 
     def _find_veto(self, rating: Rating, evidence: str, refused: Listing, favoured: Sequence[Candidate]) -> Veto | None:
-        """Return the veto that stands once the person has refused a candidate, or None if they can be outvoted."""
+        """Return the veto that stands once the person has refused a candidate, or None if they can be outvoted.
+
+        Refusing a task of their own is a veto. So is refusing a time, unless they may miss it or have `favoured`
+        another candidate at that time.
+        """
         issue, candidate = refused
         may_miss = self.proposal.may_miss(self.person, issue)
         if rating.has_own_veto and issue.decides_time and may_miss:
@@ -268,6 +275,7 @@ def _keep_veto(rating: Rating) -> Rating:
 
 
 def _make_own_rating(option: str, score: float, evidence: str) -> Rating:
+    """Build a fully confident rating that a person gave themselves, citing their vote or answer as `evidence`."""
     return Rating(option=option, score=score, confidence=1, evidence=(evidence,), is_own=True)
 
 
@@ -445,7 +453,7 @@ class _Combiner:
         return rating
 
     def _count_extra_tasks(self, option: Option) -> float:
-        """Count the work beyond an even share, in average tasks."""
+        """Return the person's work in an option beyond an even share, in average tasks. A single task gives 0."""
         proposal = self.opinions.proposal
         own = [task for task in proposal.tasks if (task.name, self.person) in option.parts]
         if len(own) < 2:

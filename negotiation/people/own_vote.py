@@ -82,7 +82,7 @@ class OwnVote:
 
     @property
     def is_outdated(self) -> bool:
-        """Whether an added time or a reversal needs the person's reply."""
+        """Whether, since the person's vote, a time was added that they have not answered, or what to drop changed."""
         return bool(self.unseen_times) or self._missed_drops
 
     @property
@@ -98,7 +98,7 @@ class OwnVote:
         return target in self.marks and self.marks[target].mark.is_in_favour
 
     def get_consent(self, target: Target, option: str = "") -> Consent:
-        """Return despite what the person accepts a candidate, alone or within the option with the ID `option`."""
+        """Return the limits despite which the person accepts a candidate, alone or in the option with this ID."""
         consent = self._consents.get(target, NO_CONSENT)
         if option in self.scores:
             return Consent.join([consent, self.scores[option].consent])
@@ -128,7 +128,7 @@ class OwnVote:
         return bool(ratings) and not any(self._log.was_shown(own.evidence_id, target) for own in ratings)
 
     def list_proposals(self) -> list[tuple[Option, OwnMark]]:
-        """Return each proposal of the mediator that the person has marked, with the mark. A "cannot" comes first."""
+        """Return each proposal of the mediator that the person marked, with a standing "cannot" or the last mark."""
         marked = []
         for target, own in self.marks.items():
             if own.mark.issue == MEDIATED and own.mark.candidate in self._log.options:
@@ -146,7 +146,10 @@ class OwnVote:
         return self._log.compare(self._version, self._version).after
 
     def _read(self, submissions: Submissions) -> list[OwnMark]:
-        """Return the marks that nothing has replaced, oldest first, and set `scores`."""
+        """Replay the person's votes and answers, and return the marks that nothing has replaced, oldest first.
+
+        This also sets `scores`, `unseen_times` and `removed_vetoes`.
+        """
         standing: list[OwnMark] = []
         for id, submission in submissions.get_own(self._person).items():
             if (standing or self.removed_vetoes) and isinstance(submission, Vote | CandidateAnswer):
@@ -190,7 +193,10 @@ class OwnVote:
         return own.score < REFUSED_BELOW and marked.isdisjoint(own.parts) and any(map(self._may_bind, own.parts))
 
     def _may_bind(self, target: Target) -> bool:
-        """Return whether a no to the candidate may be a veto. One that a twin proposed may be a time."""
+        """Return whether a no to the candidate may be a veto, as for a time or a task.
+
+        An unlisted candidate counts too: a twin may have proposed it as a time.
+        """
         listing = self._listings.get(target)
         return listing is None or listing.issue.decides_time or listing.issue.subject_kind != "option"
 
@@ -207,7 +213,10 @@ class OwnVote:
         return {diff.identify(mark.target) for mark in submission.marks if mark.is_in_favour or mark.says == "fine"}
 
     def _follow_marks(self, id: str, submission: Vote | CandidateAnswer) -> Iterator[OwnMark]:
-        """Yield the marks on candidates that are still there, and the vetoes that added candidates inherit."""
+        """Yield a submission's marks on candidates that remain, and the vetoes that added candidates inherit.
+
+        Vetoes of removed candidates are noted in `removed_vetoes`.
+        """
         diff = self._compare_since(id)
         question = submission.question if isinstance(submission, CandidateAnswer) else None
         for mark in submission.marks:

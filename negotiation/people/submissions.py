@@ -55,7 +55,7 @@ class Submissions(Mapping[str, Submission]):
         return self._by_person.get(person, {})
 
     def list_input(self, person: str) -> list[Submission]:
-        """Return a person's submissions without their part in the conversation, oldest first."""
+        """Return a person's submissions other than messages and withdrawals, oldest first."""
         own = self.get_own(person).values()
         return [submission for submission in own if not isinstance(submission, Message | Withdrawal)]
 

@@ -188,7 +188,10 @@ class _Converter:
         return Plan(items=items, period=previous.period if ids else None)
 
     def _convert_dates(self, output: ItemOutput, kept: Plan) -> tuple[Candidate | None, Period | None]:
-        """Return the plan's dates, or else its working period."""
+        """Return (None, the period) if the plan's dates only frame its work, and otherwise (their item, None).
+
+        In the latter case, raises ValueError if a `kept` item starts outside them.
+        """
         dates = self._convert_item(output, PLAN_DATES)
         if self._output.is_working_period:
             return None, find_days(dates, self._request.zone)
@@ -230,7 +233,10 @@ class _Converter:
         return item.replace(text=parts[0], facts=(*parts[1:_MAX_WORDING_PARTS], *facts))
 
     def _extract_part(self, number: int, output: ItemOutput) -> str:
-        """Return a sentence without the phrases of other items, for which this one must not be blamed."""
+        """Return the sentence with this number, with "…" in place of the phrases of other items than `output`.
+
+        An item must not be blamed for what belongs to another.
+        """
         sentence = self._diff.sentences[number]
 
         def respell(phrase: str) -> str:

@@ -104,7 +104,11 @@ def build_review(shown: Visibility, record: DecisionRecord) -> PlanReview | None
 
 
 async def advise_planner(model: ChatModel, history: RoomHistory, count: Count) -> PlanAdvised:
-    """Have an LLM write changes and omissions from what every reader may see, unless it has for the same input."""
+    """Return the event with an LLM's suggested changes and additions to a plan, from what every reader may see.
+
+    Earlier advice for the same input is reused. There is none if there is nothing to cite, the LLM fails, or a secret
+    poll waits for people.
+    """
     config = history.get_config(history.current)
     if config.is_secret and config.wait_for_people:  # Each call's cost would show that the withheld count has changed.
         return PlanAdvised()
@@ -171,7 +175,7 @@ class _Findings:
 
     @cached_property
     def items(self) -> list[ItemFinding]:
-        """The result for each item."""
+        """For each item of the plan: whether and why it blocks, who objects, and what to change."""
         standing = list(self._list_standing())
         checks = self._list_checks()
         return [self._judge(item, standing, checks) for item in self._plan.items]
@@ -193,7 +197,10 @@ class _Findings:
 
     @cached_property
     def sources(self) -> dict[int, tuple[str, dict[str, str]]]:
-        """The ID and content of what the LLM reads, by number. Members take turns, so that nobody is cut off."""
+        """The project's rules and members' quotes that the LLM may cite, as (ID, content) by number.
+
+        Members take turns, so that the limit on length cuts nobody off.
+        """
         sources = [(rule.source, {"settled": rule.quote}) for rule in self._rules]
         by_member = []
         for person, quotes in self._quotes.items():
@@ -224,7 +231,7 @@ class _Findings:
                 yield f"  From the project: {quote_text(citation.quote)}"
 
     def write_prompt(self) -> str:
-        """Return the LLM's input."""
+        """Return the LLM's input as JSON: the plan's items with their problems, and the sources that it may cite."""
         items = {}
         for number, (item, finding) in enumerate(zip(self._plan.items, self.items, strict=True), 1):
             owner = item.owner and self._asked.get_name(item.owner)
@@ -242,7 +249,10 @@ class _Findings:
         return json.dumps(_drop_empty(data), ensure_ascii=False)
 
     def read_edits(self, edits: PlanEdits) -> tuple[Suggestion, ...]:
-        """Keep the changes, and the omissions with a source. Raises ValueError for an unknown number or no text."""
+        """Convert the LLM's changes, and the first few omissions that cite a source, into suggestions.
+
+        Raises ValueError for an unknown item or source number, or an empty text.
+        """
         items = dict(enumerate(self._plan.items, 1))
         require_numbers((change.item for change in edits.changes), items, "item")
         cited = [omission for omission in edits.omissions if omission.sources]

@@ -100,7 +100,10 @@ def expect_sign(leads: FloatArray, spreads: FloatArray) -> FloatArray:
 
 
 def measure_spread(rating: Rating) -> float:
-    """Return a score's standard deviation. A guess is like a coin that falls on its side with its `confidence`."""
+    """Return the standard deviation of a rating's score, in points: 0 if it is stated or vetoed.
+
+    For a guess it is 2 at even odds, and falls with its `confidence` as that of a biased coin does.
+    """
     if rating.basis == "stated" or rating.veto:
         return 0.0
     if rating.has_stated_part:
@@ -245,7 +248,7 @@ def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
 
 
 def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
-    """Return the two options of the runoff; several pairs if the ballots leave a tie."""
+    """Return each pair of columns that could meet in the STAR runoff: just one, unless the ballots leave a tie."""
     advanced, tied = _advance([], range(len(matrix.options)), matrix.totals)
     while len(advanced) + len(tied) > 2:
         losses = (matrix.pairwise < matrix.pairwise.T)[:, tied].sum(axis=1)
@@ -258,7 +261,10 @@ def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
 
 
 def _advance(advanced: Sequence[int], tied: Sequence[int], values: FloatArray) -> tuple[list[int], list[int]]:
-    """Rank `tied` by `values`. Return the options that are above the runoff's second place, and those that share it."""
+    """Narrow down the two runoff places by ranking the `tied` columns by `values`.
+
+    Return the columns that are above second place, including those already `advanced`, and those that share it.
+    """
     listed: list[float] = values.tolist()
     second = sorted((listed[column] for column in tied), reverse=True)[1 - len(advanced)]
     above = [column for column in tied if listed[column] > second]
@@ -317,7 +323,10 @@ def tally_borda(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
 
 
 def select_highest(matrix: BallotMatrix, values: FloatArray, tie_breaker: TieBreaker) -> RuleResult:
-    """Select by `values`, shape (options,), which are rounded so that summation order cannot break a tie."""
+    """Select the option with the highest of `values`, shape (options,). Ties go by total score, then by lot.
+
+    Values are rounded, so that the order of summation cannot break a tie.
+    """
     values = values.round(9)
     best: list[int] = np.flatnonzero(values == values.max()).tolist()
     return _break_tie(matrix, best, tie_breaker)

@@ -73,9 +73,10 @@ def separate_windows(problem: Problem, windows: Windows) -> Windows:
 
 
 def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> DatedSplit | None:
-    """Let everybody work as early as they can, on the task whose target ends first. None if a task ends too late.
+    """Date the tasks, with each owner working as early as they can, first on the task whose target ends first.
 
-    If the targets keep the order and can be met at all, this meets them (Horn 1974).
+    Return None if a task overruns its window. If the targets keep the order and can be met at all, this meets them
+    (Horn 1974).
     """
     free = {person: list(worker.daily) for person, worker in problem.workers.items()}
     dates: dict[str, Days] = {}

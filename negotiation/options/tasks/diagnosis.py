@@ -36,7 +36,7 @@ class Diagnosis:
         self._is_cut_short = False
 
     def explain(self) -> Shortfall:
-        """Return the bottleneck, and the smallest change of each kind."""
+        """Return why the tasks do not fit, and what would help: more hours, a later end, a rule or a task fewer."""
         ballots = {person: self._opinions.get_ballot(person) for person in self._problem.workers}
         if self._fits(self._lift_hours(person for person in ballots if ballots[person].needs_period)):
             return Shortfall(
@@ -105,6 +105,7 @@ class Diagnosis:
             return ""
 
         def fits(weeks: int) -> bool:
+            """Return whether the tasks fit if the period ends so many weeks later."""
             end = period.end + timedelta(weeks=weeks)
             return self._fits_coarsely(task.extend_period(period.end, end) for task in self._proposal.tasks)
 
@@ -141,6 +142,7 @@ class Diagnosis:
         days = len(self._proposal.period.list_days()) if self._proposal.period else 0
 
         def fits(hours: int) -> bool:
+            """Return whether the tasks fit if everybody has so many more hours in all."""
             longer = {person: _add_hours(worker, hours, days) for person, worker in problem.workers.items()}
             return self._fits(replace(problem, workers=longer))
 

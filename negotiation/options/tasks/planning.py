@@ -115,7 +115,10 @@ def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
 
 
 def _add_doubtful_time(problem: Problem, widest: Problem) -> Problem:
-    """Give people their hours in `widest`, except those without whose doubtful time the tasks fit too."""
+    """Return the problem with the hours that people have only if need be, which `widest` includes.
+
+    Each person in turn is spared theirs if the tasks still fit.
+    """
     wide = replace(problem, workers=widest.workers)
     for person, worker in problem.workers.items():
         spared = replace(wide, workers={**wide.workers, person: worker})

@@ -116,7 +116,7 @@ class Problem:
         return self.tasks[task].hours or self.average_hours
 
     def price_load(self, hours: float) -> float:
-        """Return the points that one person's load costs."""
+        """Return the penalty for one person's load, in points. It grows with the square, to spread the work evenly."""
         return LOAD_PENALTY * (hours / self.average_hours) ** 2
 
     def score(self, owners: Owners) -> float:
@@ -136,7 +136,7 @@ def build_problem(
     Args:
         proposal: That of `opinions`, or a variation of it.
         is_coarse: Round down people's hours, so that a result may be published.
-        asked: The people whose doubtful time may be used.
+        asked: The people whose "if need be" hours may be used.
     """
     issues = {issue.name: issue for issue in proposal.tasks}
     period = opinions.proposal.period
@@ -202,7 +202,10 @@ def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) 
 def _build_worker(
     person: str, opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool, is_asked: bool
 ) -> Worker:
-    """Combine a person's hours and limits with the organiser's. The flags are those of `build_problem`."""
+    """Return what a person can take on, by the stricter of their own limits and the organiser's.
+
+    `is_coarse` rounds their hours down for privacy, and `is_asked` adds those that they have only if need be.
+    """
     ballot = opinions.get_ballot(person)
     period = opinions.proposal.period
 

@@ -49,12 +49,12 @@ class Program:
         self._highs.setOptionValue("mip_allow_restart", False)
 
     def add_amount(self, most: float, cost: float = 0.0) -> int:
-        """Add a variable from 0 to `most`, with a `cost` per unit."""
+        """Add a variable from 0 to `most`, with a `cost` per unit, and return its number."""
         self._highs.addCol(cost, 0.0, most, 0, np.empty(0, np.int32), np.empty(0))
         return self._highs.getNumCol() - 1
 
     def add_binary(self, cost: float = 0.0) -> int:
-        """Add a variable that is 0 or 1."""
+        """Add a variable that is 0 or 1, and return its number."""
         variable = self.add_amount(1.0, cost)
         self._highs.changeColIntegrality(variable, self._integer)
         return variable

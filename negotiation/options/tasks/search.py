@@ -217,7 +217,7 @@ class Search:
         return Found(best, min(relaxed.bound, complete.bound))
 
     def is_settled(self, result: Found) -> bool:
-        """Return whether a result is proven to be the best, or there is no plan."""
+        """Return whether the search has proven that its plan is the best, or that there is none."""
         if result.plan is None:
             return result.is_impossible
         return self.problem.score(result.plan.owners) >= result.bound - EPSILON

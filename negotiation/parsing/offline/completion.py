@@ -17,7 +17,7 @@ from parley.rooms.question import RoomQuestion
 
 
 def complete_proposal(proposal: RoomQuestion, typed: Sequence[Issue]) -> RoomQuestion:
-    """Add written times, prices and subjects. IDs, labels and existing values do not change.
+    """Add the times and prices written in candidates that `typed` lacks. IDs, labels and existing values stay.
 
     Args:
         proposal: What is put to the vote. Every issue has candidates.

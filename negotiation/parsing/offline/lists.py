@@ -93,7 +93,7 @@ def has_alternatives(text: str) -> bool:
 
 
 def split_items(text: str) -> list[ListItem]:
-    """Split a list.
+    """Split a written list into items, at bullets, semicolons, slashes or bars, or else at commas and "or".
 
     "And" separates only the last two items, and only if there is no "or": "fish and chips".
     """
@@ -140,6 +140,7 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
         return _SLASHED.sub(lambda match: _spell_date(match, month_first=bool(month_first)), text)
 
     def rewrite_option(option: OptionRequest) -> OptionRequest:
+        """Return the option with plain dates and times in its label, unless that makes the label too long."""
         label = rewrite(option.label)
         return option.replace(label=label) if len(label) <= MAX_LABEL_LENGTH else option
 

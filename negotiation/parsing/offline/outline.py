@@ -130,7 +130,7 @@ def _split_lists(text: str) -> list[str]:
 
 
 def name_topic(phrase: str) -> IssueOutline:
-    """Classify a noun phrase: "evening" is a time, and "two games" is a set with two seats."""
+    """Outline the issue that a noun phrase names: "evening" is a time, and "two games" is a set with two seats."""
     lead = r"^(?:(?:is|are|would be|the|an?|our|best|top|good|kinds?|of|these|them|following|one)\b ?)+"
     phrase = remove(lead, phrase.lower())
     seats = parse_count(phrase.partition(" ")[0])
@@ -341,7 +341,11 @@ def _alternates_days_and_hours(patterns: Sequence[TimePattern]) -> bool:
 
 
 def _is_same_topic(earlier: IssueOutline, later: IssueOutline) -> bool:
-    """Return whether a question refers back: "Rome or Paris. Where shall we go?"."""
+    """Return whether a later question asks for an earlier topic again.
+
+    It does if both ask for a time, or both for tasks, or if it follows an unnamed list: "Rome or Paris. Where shall we
+    go?".
+    """
     if earlier.kind == later.kind and later.kind in ("time", "tasks"):
         return True
     return earlier.name == UNNAMED and bool(earlier.items) and later.kind in ("one", "some", "tasks")
@@ -378,7 +382,7 @@ def _classify_question(text: str) -> IssueOutline:
 
 
 def _classify_by_verb(text: str) -> IssueOutline:
-    """Classify a "what" that has no noun of its own."""
+    """Outline the issue of a "what" without a noun by its verb: "shall we eat" asks for a set named "menu"."""
     if whole := search(
         r"\b(?:be|go|goes|put) (?:on|in|into) (?:the|our|an?) (.+)|(?:the|our|an?) (.+) (?:show|include|contain)", text
     ):

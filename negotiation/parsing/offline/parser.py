@@ -93,7 +93,7 @@ class OfflineQuestionParser(QuestionParser):
 
 
 def parse_question(request: ParseRequest) -> ParsedQuestion:
-    """Parse a question.
+    """Parse a question into issues, rules and a budget, without an LLM. What is not understood goes into `unused`.
 
     Foods and access stay in the labels and facts, where the offline matcher looks them up.
 
@@ -152,7 +152,10 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
 
 
 def split_proposal(question: str) -> tuple[Intent, str]:
-    """Read the forms "Proposal: PLAN" and "Revised proposal: PLAN". Return PLAN without a short closing question."""
+    """Return the intent of "Proposal: PLAN" or "Revised proposal: PLAN", and PLAN without a short closing question.
+
+    For any other form, return "decision" and the whole question.
+    """
     heading, _, text = question.partition(":")
     words = split_words(heading)
     sentences = split_sentences(text)
@@ -315,7 +318,10 @@ class _IssueBuilder:
             yield from (topic.source for topic in outline.topics if topic.items and self._is_inconsistent(topic))
 
     def find_unread(self, issues: Sequence[Issue]) -> Iterator[str]:
-        """Yield what was not read of the choices of a time, unless the planner gave typed times."""
+        """Yield the texts about each choice of a time that say more than was parsed.
+
+        Issues for which the planner gave a start or a recurrence are skipped.
+        """
         names = {topic.name for topic in self._outline.topics if topic.kind == "time"}
         typed = {
             given.name

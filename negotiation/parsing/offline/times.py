@@ -111,7 +111,10 @@ def complete_positions(question: str) -> str:
 
 
 def _apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> Recurrence:
-    """Return the dated series. Raises ValueError if the cadence does not fit the days, as in "monthly on Mondays"."""
+    """Return the recurrence with the cadence's interval, count and length, as a series from `earliest`.
+
+    Raises ValueError if the cadence does not fit the days, as in "monthly on Mondays".
+    """
     rule = recurrence.rrule
     if cadence.frequency not in rule and cadence[:2] != ("DAILY", 1):
         raise ValueError("the frequency does not fit the days")
@@ -391,7 +394,8 @@ def _is_fixed(pattern: TimePattern, text: str) -> bool:
 def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, repeats: bool) -> When:
     """Put a pattern on the calendar as an interval or a recurrence. Return None if it does not fit.
 
-    A weekday is the first such day in the dates that the question names, or else the next one.
+    Unless it `repeats`, a weekday is the first such day in its own dates or the question's (`shared`), or else the next
+    one.
     """
     hours = ((pattern.hours[0][0], pattern.hours[-1][1]),) if pattern.hours else ()
     dates = (DateRange(pattern.dates[0].first, pattern.dates[-1].last),) if pattern.dates else ()
@@ -432,7 +436,10 @@ def _count_days(text: str) -> int:
 
 
 def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interval | None:
-    """Place "16 March 14:00 to 18 March 12:00", where each end has a day and a clock time."""
+    """Return the interval in "16 March 14:00 to 18 March 12:00", or None unless each end has a day and a clock time.
+
+    `shared` is the time that the rest of the question states.
+    """
     ends = re.split(r" (?:to|until|[-\u2013]) ", text)
     patterns = [read_time(end, request.today) for end in ends if search(CLOCK, end)]
     if len(patterns) != 2 or not all(pattern.has_days and pattern.hours for pattern in patterns):
@@ -483,7 +490,7 @@ def _place_series(pattern: TimePattern, text: str, context: str, request: ParseR
 
 
 def _find_bounds(text: str, today: date) -> tuple[date, date | None]:
-    """Return the first and last day of a series. A single day is its first."""
+    """Return the first and last day that a text gives a series: by default, today and None. A lone day is the first."""
     text = re.sub(r"(?i)\bstarting(?: in| on| from)?\b", "from", _LENGTH.sub(" ", text))
     dates = [days for clause in split("[,;]", _unbracket(text)) for days in read_time(clause, today).dates]
     first = max((days.first for days in dates), default=today)
