@@ -19,6 +19,7 @@ class FixedClock:
     """A stopped clock, which makes scenarios and replays reproducible."""
 
     def __init__(self, at: datetime) -> None:
+        """Stop the clock at `at`. Raises ValueError if that has no time zone."""
         if at.tzinfo is None:
             raise ValueError("PARLEY_NOW needs a time zone: write 2026-06-01T09:00:00+00:00")
         self._at = at.astimezone(UTC)

@@ -46,7 +46,10 @@ class Command(Value):
 
 
 def parse_command(text: str) -> Command | None:
-    """Find a command at the start of a sentence in the first line, outside quotation marks. It has no `question`."""
+    """Return the request to forget, keep private, not use or undo that a message makes in English, or None.
+
+    It must start a sentence in the first line, outside quotation marks. Its `question` is left empty.
+    """
     masked = QUOTATION.sub(_mask_punctuation, text.partition("\n")[0].rstrip())
     for action, pattern in _COMMANDS:
         match = pattern.search(masked)

@@ -199,7 +199,10 @@ class ProjectContext(Value):
         return UNCHECKED_DECISIONS.source in self.checked
 
     def confirm(self, decision: str, item: int | None, *, replaces: bool) -> Self:
-        """Return the context with the organiser's answer to whether the question replaces a precedent."""
+        """Return the context with the organiser's answer to whether the question replaces an earlier decision.
+
+        `item` is the position of one of that decision's items, or None for all of it.
+        """
         precedents = list(self.precedents)
         for position, precedent in enumerate(precedents):
             if (precedent.decision, precedent.item) == (decision, item):
@@ -234,7 +237,10 @@ _SENTENCES: dict[ContextStatus, str] = {
 
 
 def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
-    """Return sentences that cite the checks, the most important first."""
+    """Return sentences that quote what the project's context means for the options.
+
+    Possible conflicts come first, then options ruled out, context that was applied, and context that was not.
+    """
     checks = list(checks)
     sentences: list[str] = []
     cited: set[str] = set()
@@ -261,7 +267,10 @@ def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
 
 
 def describe_context_value(value: ContextValue) -> str:
-    """Return a typed entry in words, such as "Budget for hotel: at most 90 EUR per night"."""
+    """Put a project's budget, shortlist, decision, exclusion or fact into words.
+
+    For example: "Budget for hotel: at most 90 EUR per night".
+    """
     match value:
         case ProjectBudget():
             topic = f" for {value.topic}" if value.topic else ""

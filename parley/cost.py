@@ -39,7 +39,10 @@ class Cost(Value):
         return Cost(**{name: getattr(self, name) + getattr(other, name) for name in Cost.model_fields})
 
     def round_up(self) -> "Cost":
-        """Return coarse counts. Exact ones would tell how much other people's twins know, and when that changes."""
+        """Round the counts up to coarse steps, such as 10 calls or 5,000 input tokens.
+
+        Exact ones would tell how much other people's twins know, and when that changes.
+        """
         return Cost(**{name: math.ceil(getattr(self, name) / step) * step for name, step in _ROUNDING_STEPS.items()})
 
 
@@ -51,6 +54,7 @@ class PricedCost(Cost):
 
     @override
     def round_up(self) -> "PricedCost":
+        """Return a copy that is marked as rounded, with coarse counts and the price rounded up to a cent."""
         dollars = self.dollars and math.ceil(self.dollars * 100) / 100
         return PricedCost(**super().round_up().model_dump(), dollars=dollars, is_rounded=True)
 

@@ -44,7 +44,7 @@ class LoggedDecision(Value):
 
     @property
     def status(self) -> str:
-        """The words to put before its result."""
+        """The words to put before its result: "Decided" or "Not binding"."""
         return "Decided" if self.binding else "Not binding"
 
     def holds_at(self, at: datetime) -> bool:
@@ -194,7 +194,10 @@ class LinkedDecision(Value):
         return [*periods, (start, decision.invalid_at and max(start, decision.invalid_at))]
 
     def describe_sequel(self, related: Sequence[LogEntry], *, with_quotes: bool) -> str:
-        """Say what later decisions have done to it, if anything, given the standing ones that may contradict it."""
+        """Say that later decisions have replaced all or part of it, or are related to it. Return "" if neither.
+
+        `related` are the standing decisions that may contradict it. `with_quotes` quotes up to three later ones.
+        """
         decision = self.resolve()
         standing = [link for link in self.later if link.stands]
         if decision.superseded_by:

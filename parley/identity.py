@@ -57,7 +57,7 @@ def fit_title(text: str, max_length: int) -> str:
 
 
 def sanitize_title(title: str, default: str) -> str:
-    """Convert any text to a valid `Title`, or `default` if nothing visible remains."""
+    """Return a text as one printable line with single spaces, or `default` if nothing visible remains."""
     if not title.isprintable():
         title = "".join(char if _is_printable(char) else " " for char in title)
     try:

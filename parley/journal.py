@@ -82,5 +82,5 @@ def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected])
 
 
 def select_events[Selected: JournalEvent](records: Iterable[NewEvent], *types: type[Selected]) -> list[Selected]:
-    """Like `select`, but return the bare events."""
+    """Return the `event` of each record that has one of these types, in their order."""
     return [record.event for record in select(records, *types)]

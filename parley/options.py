@@ -136,7 +136,7 @@ class Candidate(Value):
 
     @property
     def is_dated(self) -> bool:
-        """Whether it has a place in a calendar."""
+        """Whether it has a start and an end, or is a series with a first day."""
         return bool(self.start and self.end) or self.series is not None
 
     def needs_presence(self, person: str) -> bool:
@@ -147,7 +147,7 @@ class Candidate(Value):
         return not (is_long and self.has_hours)
 
     def is_only_a_time(self, kind: SubjectKind) -> bool:
-        """Return whether it stands for a time and nothing else, in an issue with this kind of subject."""
+        """Return whether its only category is time, or it has none and its issue's `kind` is "time"."""
         categories = set(self.attributes.categories)
         return categories == {"time"} or (kind == "time" and not categories)
 
@@ -252,7 +252,10 @@ def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: i
 
 
 def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | None) -> Decimal | None:
-    """Count how often a price in this unit is paid, if the option's duration shows it."""
+    """Count how often a price per `unit` is paid for the candidate, or return None if its duration does not tell.
+
+    `nights` is the length of stay that the price states, if any.
+    """
     if unit in ("person", "group", None):
         return Decimal(1)
     if unit == "night" and nights:

@@ -36,6 +36,7 @@ class Person(Value):
     @field_validator("timezone")
     @classmethod
     def _validate_timezone(cls, timezone: str) -> str:
+        """Return the time zone's name. Raises ValueError unless it is an IANA name."""
         if timezone not in _list_timezones():
             raise ValueError("not an IANA time zone: write it like Europe/Lisbon or UTC")
         return timezone

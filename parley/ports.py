@@ -80,7 +80,7 @@ class Leases(Protocol):
         """
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """Move the position from `before` to `after` by compare-and-swap."""
+        """Move the journal position stored with the lease from `before` to `after`, by compare-and-swap."""
 
     async def beat(self, fence: Fence) -> None:
         """Record a heartbeat of the owner."""

@@ -77,7 +77,7 @@ class Memory(Value):
     score: float = 0.0  # similarity to the query
 
     def with_score(self, score: float) -> "Memory":
-        """Return this memory as the result of a search."""
+        """Return a copy with `score` as its similarity to a search query."""
         return Memory(id=self.id, person=self.person, text=self.text, metadata=self.metadata, score=score)
 
 

@@ -51,6 +51,7 @@ class Interval(Value):
 
     @model_validator(mode="after")
     def _check_order(self) -> Self:
+        """Raise ValueError unless the end is after the start."""
         if self.end <= self.start:
             raise ValueError("`end` must be after `start`")
         return self
@@ -346,7 +347,10 @@ def load_zone(name: str) -> ZoneInfo:
 
 
 def _reject_numeric_time(value: object) -> object:
-    """Reject plain numbers: Pydantic reads Unix time where the sender usually meant a date."""
+    """Return the value unchanged, but raise ValueError for a plain number, also one written as text.
+
+    Pydantic would read Unix time where the sender usually meant a date.
+    """
     if isinstance(value, int | float) or (isinstance(value, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", value)):
         raise ValueError("use ISO 8601, such as 2026-06-01T18:00:00+02:00")
     return value

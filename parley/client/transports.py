@@ -72,7 +72,10 @@ class _StreamState:
         self._is_complete = False
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
-        """Yield the events that a chunk completes, and raise `Problem` for an error event."""
+        """Yield the events that a chunk completes, and raise `Problem` for an error event.
+
+        Each chunk restarts the time allowed for reconnecting, and each event ID becomes the point to resume from.
+        """
         self._pauses = self._timeouts.iter_delays(self._call)
         for event in self._reader.feed(chunk):
             if event.kind == "error":
@@ -84,7 +87,10 @@ class _StreamState:
             yield event
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
-        """Decide whether the stream is over. Suppress a transient error if the stream can be resumed."""
+        """Note whether the stream is over, and suppress a transient error if there is an event ID to resume from.
+
+        Raises `ClientError` if a stream other than a GET ends before its final event.
+        """
         if error is not None:
             is_transient = error.is_transient if isinstance(error, Problem) else isinstance(error, ClientError)
             return is_transient and "last-event-id" in self._call.headers
@@ -201,10 +207,11 @@ class AsyncTransport:
 def _bind_method(
     client: object, route: Route, declared: Callable[..., object], send: Callable[[ApiCall], object]
 ) -> object:
-    """Bind a declaration to a client, keeping its signature and docstring."""
+    """Return a method of `client` with the signature and docstring of `declared`, which passes its call to `send`."""
 
     @wraps(declared)
     def method(*args: object, **kwargs: object) -> object:
+        """Build the route's call from the arguments, and return what `send` makes of it."""
         arguments = inspect.signature(declared).bind(*args, **kwargs).arguments
         return send(ApiCall(route, {name: value for name, value in arguments.items() if name != "self"}))
 
@@ -235,6 +242,7 @@ class Operation[**P, T]:
     @overload
     def __get__(self, client: AsyncTransport, _: type) -> Callable[P, Coroutine[Any, Any, T]]: ...
     def __get__(self, client: SyncTransport | AsyncTransport | None, _: type) -> object:
+        """Return the client's method that calls the route, or this descriptor if it is read from the class."""
         if client is None:
             return self
         return _bind_method(client, self.route, self.declared, lambda call: client.send(call, self._adapter, self.done))
@@ -254,6 +262,7 @@ class Stream[**P]:
     @overload
     def __get__(self, client: AsyncTransport, _: type) -> Callable[P, AsyncIterator[ServerEvent]]: ...
     def __get__(self, client: SyncTransport | AsyncTransport | None, _: type) -> object:
+        """Return the client's method that streams the events, or this descriptor if it is read from the class."""
         return self if client is None else _bind_method(client, self.route, self.declared, client.stream_events)
 
 

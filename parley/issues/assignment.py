@@ -48,7 +48,7 @@ class AssignmentIssue(SubjectIssue):
 
     @property
     def time(self) -> Interval | None:
-        """When it takes place, if it is like a shift."""
+        """The fixed time of a task such as a shift, or None if its owner can choose when to do it."""
         for candidate in (*self.candidates[:1], self.subject):
             if candidate.start and candidate.end:
                 return Interval(start=candidate.start, end=candidate.end)
@@ -61,7 +61,7 @@ class AssignmentIssue(SubjectIssue):
 
     @property
     def demands(self) -> str:
-        """What it asks of its owner's time, as text to compare."""
+        """Its hours and, with a period, its dates and prerequisites, as text that changes whenever they do."""
         if self.period is None:
             return str(self.hours)
         return self.model_dump_json(include={"hours", "period", "due", "after"})
@@ -91,7 +91,10 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def regroup(self, before: Collection[str], names: Mapping[str, str]) -> Self:
-        """Offer the task to everybody if it was offered to everybody, or if all of its candidates have left."""
+        """Return the task without the candidates who have left. `names` has the current participants, by ID.
+
+        It is offered to all of them if it was offered to everybody `before`, or if no candidate remains.
+        """
         if not self.candidates:
             return self
 
@@ -150,6 +153,7 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def ask_opinion(self, question: str | None) -> str:
+        """Word the question of who should take on the task. The room's `question` is not used."""
         return f"Who should take on “{self.name}”?"
 
     @override

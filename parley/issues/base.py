@@ -68,7 +68,10 @@ class BaseIssue(Value):
         return self.revise(lambda candidate: candidate.original)
 
     def with_goal(self, goal: Goal) -> Self:
-        """Return the issue as it is put to the vote. Raises RequestError (400) if it has nothing to give up."""
+        """Return the issue with candidates that take the listed options or, for `give_up`, that drop them.
+
+        Raises RequestError (400) if it has nothing to give up.
+        """
         listed = self.as_listed().replace(goal=goal)
         if goal == "take":
             return listed
@@ -106,7 +109,10 @@ class BaseIssue(Value):
         return self
 
     def check(self, participants: Collection[str]) -> None:
-        """Raise RequestError (400) unless the issue can be put to the people with these IDs."""
+        """Raise RequestError (400) if there are too many candidates, or two with the same ID.
+
+        Some kinds also check their candidates against the IDs in `participants`.
+        """
         if len(self.candidates) > MAX_CANDIDATES:
             raise RequestError(
                 f"{self.name!r} has {len(self.candidates)} options", what_to_do=f"give at most {MAX_CANDIDATES}"
@@ -120,15 +126,15 @@ class BaseIssue(Value):
     # What is judged
 
     def list_subjects(self) -> tuple[Candidate, ...]:
-        """Return everything that a twin judges, once each."""
+        """Return what a twin judges: by default the candidates, but in other kinds a task or a plan's items."""
         return self.candidates
 
     def find_subject(self, candidate: Candidate) -> Candidate:
-        """Return what a rating on the candidate is about."""
+        """Return what a twin judges to rate a candidate: itself, or for "Ana" or "yes" the task or motion."""
         return candidate
 
     def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:
-        """Return the subjects that a veto of the candidate can be about."""
+        """Return what is checked against limits to veto a candidate: what `find_subject` gives, or a plan's items."""
         return (self.find_subject(candidate),)
 
     def find_outcome(self, candidate: Candidate) -> Candidate:
@@ -187,7 +193,7 @@ class BaseIssue(Value):
         return not self.decides_time
 
     def find_booked(self, candidate: Candidate) -> Candidate:
-        """Return the subject whose time is booked if the candidate wins."""
+        """Return what has the time to book if the candidate wins: by default, what `find_subject` gives."""
         return self.find_subject(candidate)
 
     # Changing the candidates
@@ -206,7 +212,10 @@ class BaseIssue(Value):
         return self if len(listed) == len(self.candidates) else self.with_candidates(listed)
 
     def extend(self, proposed: Iterable[Candidate]) -> Self:
-        """Add candidates after the listed ones, which none of them can replace, up to `MAX_CANDIDATES`."""
+        """Return the issue with proposed candidates appended, up to `MAX_CANDIDATES` in all.
+
+        Those with a listed ID or label are skipped, and all are if the issue is about dropping something.
+        """
         proposed = [idea for idea in proposed if not self.gives_up(idea)]  # an idea was meant to be taken
         taken: set[str] = set()
         for listed in self.candidates:
@@ -239,7 +248,10 @@ class BaseIssue(Value):
         return [f"{self.name}: {choice.label}"]
 
     def ask_opinion(self, question: str | None) -> str:
-        """Ask a person whose twin has no opinion. `question` is the room's, if it has no other issue."""
+        """Word the question for a person whose twin has no opinion on the issue.
+
+        `question` is the room's if this is its only issue. With None, the issue's name is used.
+        """
         if question is None:
             return f"What would you choose for “{self.name}”?"
         return f"What would you choose: “{question}”"
@@ -249,7 +261,7 @@ class BaseIssue(Value):
         return tuple(candidate.label for candidate in self.candidates)
 
     def list_warnings(self, now: datetime) -> list[str]:
-        """Return what the planner should check about the issue as a whole."""
+        """Return warnings for the planner about the whole issue, such as that its days are past. By default, none."""
         return []
 
 
@@ -288,18 +300,22 @@ class SubjectIssue(BaseIssue):
 
     @override
     def list_subjects(self) -> tuple[Candidate, ...]:
+        """Return the only thing that twins judge here: the task or motion."""
         return (self.subject,)
 
     @override
     def find_subject(self, candidate: Candidate) -> Candidate:
+        """Return the task or motion, whichever candidate is rated."""
         return self.subject
 
     @override
     def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
+        """Return the issue with `change` applied to each candidate, and to the task or motion itself."""
         return super().revise(change).replace(subject=change(self.subject))
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
+        """List the possible answers, followed in brackets by details such as the time in `zone`."""
         answers = super().describe(zone)
         details = self._list_details(zone)
         return f"{answers} ({', '.join(details)})" if details else answers

@@ -42,11 +42,13 @@ class SubsetIssue(ListIssue):
     @property
     @override
     def has_avoidable_items(self) -> bool:
+        """Whether a person loses nothing by skipping an item, because items do not compete for seats or money."""
         return not self.is_limited
 
     @property
     @override
     def may_be_skipped(self) -> bool:
+        """Whether an item can go ahead without somebody: items are personal, or there is no limit on them."""
         return self.personal or self.has_avoidable_items
 
     @override
@@ -69,8 +71,10 @@ class SubsetIssue(ListIssue):
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        """Return the label of each chosen item, as its own line for the decision log."""
         return [candidate.label for candidate in choice.candidates]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
+        """Say what is to be decided: "2 of pizza; sushi; salad", or "some of" if the number is open."""
         return f"{self.seats or 'some'} of {describe_candidates(self.candidates, zone)}"

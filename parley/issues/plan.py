@@ -104,37 +104,45 @@ class PlanIssue(Motion):
 
     @override
     def list_subjects(self) -> tuple[Candidate, ...]:
+        """Return the plan's items, which twins judge one by one."""
         return self.plan.items
 
     @override
     def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:
+        """Return all of the plan's items, since any of them can cause a veto."""
         return self.plan.items
 
     @property
     @override
     def time_factor(self) -> int:
+        """The multiple of the usual time that a twin gets to judge the plan: one more for every six items."""
         return 1 + len(self.plan.items) // 6
 
     @property
     @override
     def may_share_time(self) -> bool:
+        """Always true: a plan may be for an occasion that is already booked."""
         return True
 
     @override
     def find_booked(self, candidate: Candidate) -> Candidate:
+        """Return what has the time to book on acceptance: the plan's item for its dates, or else its summary."""
         return self.plan.dates or self.subject
 
     @override
     def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
+        """Return the issue with `change` applied to its answers, the plan's summary and each item."""
         items = tuple(map(change, self.plan.items))
         return super().revise(change).replace(plan=self.plan.replace(items=items))
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        """Word each of the plan's items as one line for the decision log."""
         return [_describe_item(item, zone) for item in self.plan.items]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
+        """List the plan's items with their times in `zone`, and say if some of its text was not read."""
         text = f"a plan of {describe_candidates(self.plan.items, zone, empty='no known items')}"
         return f"{text}, and text that was not read" if self.plan.unread else text
 

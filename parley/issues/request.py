@@ -41,7 +41,7 @@ class OptionRequest(Value):
 
     @classmethod
     def from_text(cls, id: str, label: str, facts: Sequence[str] = ()) -> Self:
-        """Wrap text that only needs parsing. Whatever a planner would not be allowed to send is cut off."""
+        """Build an option from unchecked text, cutting its label and facts down to what a request allows."""
         fitted = tuple(fit_title(fact, MAX_LABEL_LENGTH) for fact in facts[:_MAX_FACTS])
         return cls(id=id, label=fit_title(label, MAX_LABEL_LENGTH), facts=fitted)
 
@@ -92,7 +92,7 @@ class ItemRequest(OptionRequest):
         return derive_id("item", self.model_dump_json()).hex[:12]
 
     def to_option(self, id: str) -> OptionRequest:
-        """Return what the parser gets of it, under this ID."""
+        """Return the item as a plain option with this ID, without its owner and hours, for the parser."""
         return OptionRequest(**self.model_dump(include=set(OptionRequest.model_fields))).replace(id=id)
 
 

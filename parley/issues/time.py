@@ -35,10 +35,14 @@ class TimeIssue(ListIssue):
     @property
     @override
     def decides_time(self) -> bool:
+        """Always true: this kind of issue settles when something happens."""
         return True
 
     def list_days(self, asked_at: datetime, timezone: str, count: int) -> list[Candidate]:
-        """Return the whole days among the first `count` of the window, which by default opens after `asked_at`."""
+        """Return a candidate for each of the first `count` days from `not_before` that lies wholly in the window.
+
+        Without `not_before`, they start on the day after `asked_at`.
+        """
         opening = self.not_before or asked_at + timedelta(days=1)
         first = opening.astimezone(ZoneInfo(timezone)).date()
         days = (make_day_candidate(first + timedelta(days=offset), timezone) for offset in range(count))
@@ -59,6 +63,7 @@ class TimeIssue(ListIssue):
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
+        """List the times on offer or, if there are none, give the window in which twins propose a day."""
         if self.candidates or not (self.not_before and self.not_after):
             return super().describe(zone)
         return f"a day that the twins propose, {describe_interval(self.not_before, self.not_after, zone)}"
@@ -74,6 +79,7 @@ class TimeIssue(ListIssue):
 
     @override
     def list_warnings(self, now: datetime) -> list[str]:
+        """Return a warning if the window for proposed days has already ended."""
         if self.not_after and self.not_after <= now:
             return [f"the days for {self.name} are past"]
         return []

@@ -27,6 +27,7 @@ class Motion(SubjectIssue):
 
     @override
     def declines(self, candidate: Candidate) -> bool:
+        """Return whether the candidate is the answer "no"."""
         return "no" in (candidate.id.casefold(), candidate.label.casefold())
 
     @override
@@ -38,6 +39,7 @@ class Motion(SubjectIssue):
 
     @override
     def find_outcome(self, candidate: Candidate) -> Candidate:
+        """Return the thing proposed, since the project's context must allow that and not the word "yes"."""
         return self.find_subject(candidate)
 
     @override
@@ -53,6 +55,7 @@ class Motion(SubjectIssue):
     @property
     @override
     def decides_time(self) -> bool:
+        """Always true: a motion settles whether something happens at all."""
         return True
 
 
@@ -64,6 +67,7 @@ class YesNoIssue(Motion):
     @property
     @override
     def is_reversible(self) -> bool:
+        """Always true: the thing proposed can also be given up."""
         return True
 
     @override

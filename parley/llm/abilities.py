@@ -60,7 +60,10 @@ async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) ->
 
 
 async def check_context(model: ChatModel, tokens: int) -> list[str]:
-    """Raise `LlmError` unless the model reads a whole prompt of this size. Ollama cuts one without an error."""
+    """Test that the model recalls the start of a prompt of about `tokens` tokens, and raise `LlmError` if not.
+
+    Ollama cuts a long prompt without an error. On success, the list of failures is empty.
+    """
     filler = CONTEXT_TEST_FILLER * (tokens // 5)
     question = ChatMessage(role="user", content=CONTEXT_TEST.format(word=_CONTEXT_WORD, filler=filler))
     with suppress(_CutOff):
@@ -91,4 +94,5 @@ class _WithoutSplitting:
             raise _CutOff(f"{cause} Check its context window, your plan and PARLEY_MODEL__MAX_TOKENS.") from cause
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """Stream the wrapped model's response unchanged."""
         return self.model.stream(messages)

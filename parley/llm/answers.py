@@ -24,7 +24,10 @@ def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequenc
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:
-    """Return an answer that needs no check beyond its `schema`. Raises as `ask_and_read` does."""
+    """Ask the model, and return its answer parsed as `schema`.
+
+    Raises `LlmUnusable` if it does not fit after one repair, and `LlmError` if a request fails.
+    """
     return await ask_and_read(model, messages, schema, lambda answer: answer)
 
 
@@ -82,7 +85,10 @@ def request_repair(messages: Sequence[ChatMessage], answer: str, error: ValueErr
 async def _request_usable[R](
     model: ChatModel, messages: Sequence[ChatMessage], schema: type[Value], interpret: Callable[[str], R]
 ) -> tuple[str, R]:
-    """Ask the model, with one repair, and return the text that `interpret` accepts and what it makes of it."""
+    """Ask the model, and return the text that `interpret` accepts and what it makes of it.
+
+    A rejected answer is sent back once for repair. Raises `LlmUnusable` if that is rejected too.
+    """
     text = await model.complete(messages, schema=schema)
     try:
         return text, interpret(text)

@@ -27,7 +27,7 @@ _calls: set[asyncio.Task[Any]] = set()
 
 
 def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> ChatModel:
-    """Return the model for `Job.run`: the client that `settings` select, with budgets and the cache."""
+    """Wrap an LLM client for `Job.run`, so that it records usage, keeps daily budgets and caches answers."""
     assert settings.llm is not None
     metered = MeteredModel(client, UsageMeter(ledger))
     return CachedModel(metered, ledger, f"{settings.llm.name} {settings.model.thinking}")
@@ -94,7 +94,10 @@ class CachedModel:
     async def _load_or_call[R](
         self, person: str, key: str, interpret: Callable[[str], R], request: Callable[[], Awaitable[tuple[str, R]]]
     ) -> R:
-        """Interpret the answer cached under `key`, or request and cache one. Equal calls wait for each other."""
+        """Interpret the answer cached under `key`, or request and cache one. Equal calls wait for each other.
+
+        Raises `LlmUnavailable` if some of the person's data is erased while the request is queued.
+        """
         # An urgent call must not wait for an equal one that is further back in the queue.
         async with _locks.setdefault((person, key, current_cause().priority), asyncio.Lock()):
             if answer := await self._ledger.load_response(person, key):

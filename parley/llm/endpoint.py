@@ -59,7 +59,10 @@ class LlmEndpoint:
         self._probing: asyncio.Task[None] | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the whole answer without thinking. JSON of `schema` is asked for in the prompt, but not checked."""
+        """Return the whole answer, less the model's thinking. Raises `LlmTooLarge` if it is cut off.
+
+        JSON of `schema` is asked for in the prompt, but not checked.
+        """
         if schema:
             messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
         exchange = await self._call(messages)
@@ -147,7 +150,11 @@ class LlmEndpoint:
             patience_s = min(patience_s, self._settings.model.timeout_s)
 
         async def attempt(permit: Permit) -> "Exchange":
-            """Send the request once. Endless throttling means that it is too large, and a refused probe an outage."""
+            """Send the request once, and reinterpret two kinds of failure.
+
+            Long throttling of a request larger than any accepted raises `LlmTooLarge`. A refused probe raises a
+            retryable `LlmError`, since it shows an outage.
+            """
             nonlocal throttled_at
             try:
                 return await self._send(permit, messages, on_text)

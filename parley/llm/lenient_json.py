@@ -57,7 +57,10 @@ def _decode(text: str) -> Any:
 
 
 def _standardise(text: str, position: int) -> tuple[str, int]:
-    """Return the object or list at a position as standard JSON, and where it ends."""
+    """Rewrite the object or list at a character offset as standard JSON, and return it with its end offset.
+
+    Raises ValueError if it is never closed.
+    """
     tokens: list[str] = []
     depth = 0
     while token := _TOKEN.match(text, position):

@@ -112,7 +112,7 @@ class EndpointLimiter:
         return asyncio.get_running_loop().time() + (self._clock_offset or 0)
 
     async def take_place(self) -> QueuePlace:
-        """Return a place for a call of the current `Cause`. All of the call's requests use it."""
+        """Return a new call's place in the queue: the current priority, payer and time. Its retries keep it."""
         if self._clock_offset is None:
             await self._load()
         cause = current_cause()
@@ -151,7 +151,10 @@ class EndpointLimiter:
 
     @asynccontextmanager
     async def limit_time(self, permit: Permit) -> AsyncGenerator[None]:
-        """Apply the request timeout. It restarts when a peer is answered, because local servers queue requests too."""
+        """Run the block within the request timeout, and raise a retryable `LlmError` if that expires.
+
+        It can restart when another request is answered, because local servers queue requests too.
+        """
         try:
             async with asyncio.timeout(self._settings.timeout_s) as permit.timer:
                 yield
@@ -166,7 +169,7 @@ class EndpointLimiter:
             permit.timer.reschedule(asyncio.get_running_loop().time() + self._settings.timeout_s)
 
     async def read_traffic(self) -> EndpointTraffic:
-        """Return the current state, which the caller must not modify."""
+        """Synchronise with the store, and return the endpoint's shared state. The caller must not modify it."""
         await self._sync()
         return self._traffic
 
@@ -209,7 +212,10 @@ class EndpointLimiter:
                 watcher.cancel()
 
     async def _sync(self) -> float:
-        """Share what has happened, and start the calls that may. Return the seconds until the next one may."""
+        """Record ended requests in the shared state, start the calls whose turn it is, and fail the hopeless ones.
+
+        Those are past their deadline or have met an outage. Return the seconds until the next call may start.
+        """
         async with self._syncing:
             while True:
                 stored, traffic = await self._load()
@@ -263,7 +269,10 @@ class EndpointLimiter:
             bucket.limit = self._configured[unit] or bucket.limit
 
     def _select(self, traffic: EndpointTraffic) -> tuple[list[Permit], float]:
-        """Enter this process's load. Return the calls that start now, and the seconds until the next one may."""
+        """Return the waiting calls that the limits let start now, and the seconds until the next one may.
+
+        Their start, and this process's numbers of running and waiting calls, are recorded in `traffic`.
+        """
         now = self.now
         waiting = list(self._waiting)
         starting: list[Permit] = []

@@ -32,7 +32,10 @@ class Ledger(Protocol):
         """Return the person's cached response for a request hash, "" if it is only expected, or None."""
 
     async def expect_response(self, person: str, request: str) -> None:
-        """Make room for `save_response`. An erasure removes it, so that a late response is not kept."""
+        """Store a placeholder under a request hash, for `save_response` to fill.
+
+        An erasure removes it, so that a late response is not kept.
+        """
 
     async def save_response(self, person: str, request: str, answer: str) -> None:
         """Cache a response for the person under a request hash."""

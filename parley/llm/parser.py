@@ -48,7 +48,7 @@ def make_storable(text: str) -> str:
 
 
 def describe_problem(error: ValueError) -> str:
-    """Word a rejection for the model."""
+    """Tell the model what is wrong with its answer: the first invalid fields, or else the error's message."""
     if not isinstance(error, ValidationError):
         return str(error)
     problems = error.errors(include_input=False, include_url=False, include_context=False)[:_MAX_PROBLEMS]
@@ -133,7 +133,7 @@ class _Shaper:
         return any(_find_choice(blank, choice) or (blank == [] and "items" in choice) for choice in choices)
 
     def _arrange(self, given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
-        """Exchange misplaced fields between an object and the objects in it."""
+        """Return an object's fields, with those that are one level too deep or too high moved where they belong."""
         fields = _unwrap(given, schema)
         own = schema["properties"].keys()
         for name, field in schema["properties"].items():
@@ -163,7 +163,7 @@ class _Shaper:
 
 
 def _unwrap(given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
-    """Spell the fields as the schema does, and add those of any unknown object among them."""
+    """Correct misspelt field names, and lift the fields out of any nested object that the schema does not know."""
     fields = merge_fields((_spell_field(key, given, schema), value) for key, value in given.items())
     wrappers = [value for key, value in fields.items() if key not in schema["properties"] and isinstance(value, dict)]
     return merge_fields(pair for wrapper in wrappers for pair in _unwrap(wrapper, schema).items()) | fields

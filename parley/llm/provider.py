@@ -109,7 +109,7 @@ class ProviderClient:
             raise LlmError("The LLM's answer broke off.", retryable=True)
 
     def describe_shutdown(self) -> str | None:
-        """Return what the provider has announced about the model's end, as far as Pydantic AI knows."""
+        """Return a warning with the date and advice if the model's shutdown is known to be announced, or else None."""
         # Google's notices are only in the model's profile, and behind a proxy OpenAI's are only in the provider's.
         profile = infer_provider_class(self._choice.provider or "openai").model_profile(self._choice.name)
         notice = self._model.profile.get("deprecation") or (profile or {}).get("deprecation")
@@ -128,7 +128,10 @@ class ProviderClient:
 
     @contextmanager
     def _charge(self, exchange: Exchange) -> Generator[None]:
-        """Report the usage of a request that reached the model. Output tokens include thinking."""
+        """Report the request's usage when the block ends, unless an HTTP or connection error came before any text.
+
+        Output tokens include thinking.
+        """
         is_free = False
         try:
             yield

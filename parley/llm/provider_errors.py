@@ -67,7 +67,10 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
 
 
 def classify_error(status: int, cause: Exception, retry_after_s: float | None) -> LlmError:
-    """Build the error for an HTTP response. It leaves out the provider's words, which can repeat a prompt or a key."""
+    """Return the `LlmError` for an HTTP failure: lasting, too large, refused, throttled or worth a retry.
+
+    It leaves out the provider's words, which can repeat a prompt or a key.
+    """
     text = read_error_text(cause)
     message = f"The LLM's provider answered with HTTP {status}."
 

@@ -18,7 +18,7 @@ _CHARS_PER_TOKEN = 4
 
 
 def estimate_tokens(texts: Iterable[str]) -> int:
-    """Return the rough size of these texts for any model."""
+    """Estimate the total tokens of these texts for any model, at four characters each."""
     return sum(map(len, texts)) // _CHARS_PER_TOKEN
 
 
@@ -44,7 +44,9 @@ class RequestQueue:
         self._pause_scale = pause_scale
 
     async def call[R](self, send: Callable[[Permit], Awaitable[R]], tokens: int, patience_s: float) -> R:
-        """Return the result of `send`, which makes one request of about `tokens`. None starts after `patience_s`.
+        """Run `send`, which makes one request of about `tokens`, in its turn and with retries, and return its result.
+
+        The call stops waiting and retrying after `patience_s`.
 
         Raises:
             LlmUnavailable: The endpoint keeps failing or, with `busy` in the context, is rate-limited.

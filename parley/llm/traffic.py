@@ -95,7 +95,10 @@ class MinuteBucket(BaseModel):
         self._drain(units, now)
 
     def correct(self, limit: int, remaining: int, started_at: float, spent_then: int) -> None:
-        """Adopt the provider's count for the start of a call, plus what later calls have taken."""
+        """Reset the bucket to the `limit` and `remaining` that a response reported, less what was taken since.
+
+        `spent_then` is `spent` at that call's start. A report older than the last one used is ignored.
+        """
         if started_at >= self.corrected_at:
             self.limit = limit
             self.level = (0,)
@@ -153,7 +156,7 @@ class EndpointTraffic(BaseModel):
         return self.failures >= _DOWN_AFTER
 
     def summarise(self, now: float) -> LlmState:
-        """Return the state that users see."""
+        """Return the state that users see: ok, limited or down, with the numbers of calls and any pause."""
         pause_s = max(0, self.paused_until - now)
         status = "limited" if pause_s or self.waiting else "ok"
         if self.is_down:
@@ -216,7 +219,10 @@ class EndpointTraffic(BaseModel):
         self.failures = 0
 
     def record_failure(self, started_at: float, now: float, *, is_lasting: bool) -> None:
-        """Count a failure. One that `is_lasting`, such as a wrong key, is an outage at once."""
+        """Count a failed call, unless it started before the last failure that was counted.
+
+        One that `is_lasting`, such as a wrong key, is an outage at once.
+        """
         if started_at >= self.failed_at:
             self.failures = max(self.failures + 1, _DOWN_AFTER if is_lasting else 0)
             self.failed_at = now

@@ -39,19 +39,23 @@ class AccessNeed(Limit, title="Access need"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: there is one per access feature."""
         return make_key(self.type, self.need)
 
     @property
     @override
     def binds_only_self(self) -> bool:
+        """Whether others may go ahead while the person stays out: true of every need but quiet."""
         return self.need != "quiet"
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe the need, as in "Needs step-free access"."""
         return f"Needs {ACCESS_LABELS[self.need]}"
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the graph, in favour of the needed feature."""
         return Edge("dealbreaker", ACCESS_LABELS[self.need], 1)
 
     @override
@@ -63,6 +67,7 @@ class AccessNeed(Limit, title="Access need"):
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto, certain or not: "needs step-free access"."""
         return f"needs {ACCESS_LABELS[self.need]}"
 
 

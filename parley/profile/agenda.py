@@ -51,7 +51,10 @@ class Diary(NamedTuple):
 
     @classmethod
     def from_profile(cls, profile: Profile, candidate: str = "") -> Self:
-        """Select what applies to the candidate with this ID."""
+        """Collect a profile's calendars and current availability entries.
+
+        Given a candidate's ID, drop the entries that it is exempt from, and clear the doubts settled for it.
+        """
         timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
         applying = [entry for entry in timed if candidate not in entry.exempt]
         entries = [entry.replace(doubt=None) if candidate in entry.undoubted else entry for entry in applying]
@@ -117,7 +120,7 @@ class FreeTime:
         return intersect(self.find_validity(entry, value), [(interval.start, interval.end) for interval in intervals])
 
     def find_validity(self, entry: ProfileEntry, value: Availability) -> list[Span]:
-        """Return when an entry holds, and no other stands in for it."""
+        """Return the parts of the span within an entry's validity dates, less its pauses and exceptions."""
         start = entry.valid_from if entry.begins_later else self._span[0]
         valid = intersect([self._span], [(start, entry.valid_until or self._span[1])])
         exceptions = [(interval.start, interval.end) for interval in value.exceptions]
@@ -139,7 +142,11 @@ class FreeTime:
 
 
 def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, rule_times: Availability) -> bool:
-    """Whether "I am free" overrides a rule. It has to be narrower, or else temporary or dated, and not the older."""
+    """Return whether `entry` says "I am free" in a way that overrides the limit `rule`.
+
+    Against one-off dates, it must be one-off and newer. Against a routine, it must have a more specific scope, or have
+    an end and not be older. Repeating free times never override sleep or a temporary rule.
+    """
     if times.state != "available":
         return False
     if not rule_times.recurrences:
@@ -154,7 +161,7 @@ def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, 
 
 
 def span_waking_hours(day: date, zone: ZoneInfo) -> Span:
-    """Return the part of a day that counts where no hours are given."""
+    """Return 09:00 to 22:00 local time, in UTC: the part of a day that counts where no hours are given."""
     return _to_utc(datetime.combine(day, time(9), zone), datetime.combine(day, time(22), zone))
 
 
@@ -284,7 +291,10 @@ class _Agenda:
         self.conflicts = [block for block in conflicts if intersect(block.spans, self._windows)]
 
     def check_conflicts(self) -> dict[str, LimitStatus]:
-        """Return a status for each appointment and entry that overlaps the interval, by journal ID."""
+        """Return a status for each appointment and entry that overlaps the interval, by journal ID.
+
+        It is "violated" if it rules the interval out, alone or with others, "unknown" if it may, and else "met".
+        """
         certain = [conflict for conflict in self.conflicts if conflict.certain]
         blocking = [conflict for conflict in certain if self._is_blocked([conflict])]
         if not blocking and self._is_blocked(certain):
@@ -303,7 +313,11 @@ class _Agenda:
         return [key for key, span in spans.items() if intersect([span], self._windows)]
 
     def find_covering_entries(self) -> Iterator[tuple[ProfileEntry, Availability]]:
-        """Yield the entries that describe the interval. Avoiding some hours says nothing about a whole day."""
+        """Yield the entries, other than "unavailable" ones, that cover half of the interval, or a fifth of whole days.
+
+        Avoided times always need half, since some hours say nothing about a day. Weekly routines do not count for more
+        than three days.
+        """
         for entry, value in self._entries:
             if value.state == "unavailable" or (self._length > _MAX_ROUTINE_CONFLICT and is_weekly(value)):
                 continue
@@ -313,7 +327,7 @@ class _Agenda:
                 yield entry, value
 
     def measure_share(self, spans: Iterable[Span]) -> float:
-        """Return how much of the relevant hours the spans cover, from 0 to 1."""
+        """Return the share (0 to 1) of the interval that the spans cover. Of whole days, only waking hours count."""
         return sum_durations(intersect(self._windows, spans)) / sum_durations(self._windows)
 
     def _list_windows(self) -> list[Span]:
@@ -351,7 +365,10 @@ class _Agenda:
         return False
 
     def _select_decisive(self, unsure: list[TimeBlock], others: Sequence[TimeBlock]) -> list[TimeBlock]:
-        """Return the `unsure` appointments if they would rule the interval out. A day survives a tentative call."""
+        """Return all `unsure` appointments if one takes much of the interval, or they and the `others` rule it out.
+
+        Otherwise return none: a day survives a tentative call.
+        """
         certain = [block for block in others if block.certain]
         if any(map(self._takes_much, unsure)) or (unsure and self._is_blocked([*certain, *unsure])):
             return unsure
@@ -446,7 +463,11 @@ def _build_agendas(diary: Diary, occurrences: Sequence[Interval]) -> list[_Agend
 def _assess_series(
     candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry], is_bare: bool
 ) -> Assessment:
-    """Assess a series by all of its occurrences. Unless all are blocked, the person decides whether to miss some."""
+    """Check and score a series, given an agenda per occurrence and the person's time limits by ID.
+
+    Missing over a fifth of it is a violation, and less is unknown. Unless all dates are blocked, the person is asked.
+    `is_bare` means that the option is only a time, so being free counts in its favour.
+    """
     results = [agenda.check_conflicts() for agenda in agendas]
     missed = sum("violated" in result.values() for result in results) / len(results)
     obstacles: dict[str, LimitStatus] = {}

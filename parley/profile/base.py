@@ -106,7 +106,7 @@ class BaseValue(Value):
         """Describe it in one line without a subject, such as "Allergic to peanut", with times in an IANA zone."""
 
     def to_edge(self, timezone: str = "UTC") -> Edge:
-        """Return its relation in the graph."""
+        """Return its edge in the graph: by default a neutral fact with its description."""
         return Edge("fact", self.describe(timezone), 0, 0.5)
 
     def explain_score(self, weight: float) -> str:
@@ -127,6 +127,7 @@ class Limit(BaseValue):
     @property
     @override
     def is_hard(self) -> bool:
+        """Whether a conflict with it rules an option out, which by default is true of a limit."""
         return True
 
     @property
@@ -136,6 +137,7 @@ class Limit(BaseValue):
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the graph, with the limit's description."""
         return Edge("dealbreaker", self.describe(timezone), 1)
 
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
@@ -147,7 +149,10 @@ class Limit(BaseValue):
         return None
 
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
-        """Check what the `parts` of one option add up to. Unless the result is "met", the person is asked."""
+        """Check what the `parts` of one option add up to, such as their total price. By default it is "met".
+
+        With any other result, the person is asked.
+        """
         return "met"
 
     def explain_conflict(self, *, certain: bool) -> str:
@@ -167,11 +172,13 @@ class HardOrSoftLimit(Limit):
     @property
     @override
     def is_hard(self) -> bool:
+        """Whether it can rule an option out, which it can unless it is `soft`."""
         return not self.soft
 
     @property
     @override
     def is_soft_limit(self) -> bool:
+        """Whether the person has called it not strict, so that it only lowers ratings."""
         return self.soft
 
     def _build_edge(self, target: str, polarity: int) -> Edge:
@@ -183,7 +190,7 @@ class HardOrSoftLimit(Limit):
 
 @lru_cache(maxsize=20_000)
 def make_key(kind: str, *parts: str | None) -> str:
-    """Join a kind and the parts that are set, ignoring case and spacing."""
+    """Join a kind and the non-empty parts with colons, the parts in lower case and with single spaces."""
     return ":".join([kind, *(" ".join(part.casefold().split()) for part in parts if part)])
 
 
@@ -198,7 +205,7 @@ def explain_unnamed_conflict(*, certain: bool) -> str:
 
 
 def ask_about_quote(candidate: Candidate, quote: str) -> str:
-    """Ask whether a candidate works in spite of something that the person wrote."""
+    """Word the question of whether a candidate works for the person in spite of `quote`, which they wrote."""
     return f"Does {quote_briefly(candidate.label)} work for you, given {quote_briefly(quote)}?"
 
 

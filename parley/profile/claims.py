@@ -6,7 +6,10 @@ from parley.profile.withheld import fingerprint_sentence
 
 
 def identify_claim(statement: Statement) -> tuple[object, ...]:
-    """Return a value that is equal for statements that repeat each other."""
+    """Return a tuple that is equal for statements that repeat each other: same key, content and ending or not.
+
+    Of a taste or an opinion, only the direction counts, not the strength.
+    """
     match value := statement.value:
         case Preference(score=degree) | Opinion(agreement=degree):
             if degree > 0:
@@ -26,7 +29,7 @@ def fingerprint_claim(statement: Statement) -> str:
 
 
 def list_outdated(profile: Profile) -> list[ProfileEntry]:
-    """Return the entries that are no longer true. One that was superseded by a repetition still is."""
+    """Return the superseded entries whose claim no current entry repeats, and which are thus no longer true."""
     claims = set(map(identify_claim, profile.current))
     return [entry for entry in profile.entries if entry.superseded_at and identify_claim(entry) not in claims]
 
@@ -53,7 +56,10 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
 
 
 def _may_add_reason(entry: Statement, later: Statement) -> bool:
-    """Return whether an earlier statement's wording, for others, may give a reason that its repetition lacks."""
+    """Return whether an earlier statement's wording may give others a reason that its repetition lacks.
+
+    It may if an LLM wrote it for others to hear, it is no hard limit, and `later` does not correct it.
+    """
     is_corrected = entry.key in later.supersedes
     return entry.origin == "llm" and entry.audience != "self" and not (entry.value.is_hard or is_corrected)
 

@@ -33,19 +33,23 @@ class Conditional(Limit, title="Condition"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: its activity or place, and its condition."""
         return make_key(self.type, self.subject, self.condition)
 
     @property
     @override
     def binds_only_self(self) -> bool:
+        """Always true: others may go ahead while the person stays out."""
         return True
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "The lake only if somebody drives me"."""
         return f"{capitalise(self.subject)} only if {self.condition}"
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto, certain or not, without saying what the condition is."""
         return "can do it only under a condition"
 
 
@@ -68,28 +72,37 @@ class TextLimit(Limit, title="Another hard limit"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: what it excludes, or else its text."""
         return make_key(self.type, *(sorted(self.excludes) or [self.text]))
 
     @property
     @override
     def disclosure(self) -> DisclosureCategory:
+        """The category of what it reveals: its topic, or "notes" for travel and other topics."""
         return "notes" if self.topic in ("travel", "other") else self.topic
 
     @property
     @override
     def binds_only_self(self) -> bool:
+        """Whether others may go ahead while the person stays out, as `skippable` says."""
         return self.skippable
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Return the limit's text, capitalised."""
         return capitalise(self.text)
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the graph, against what it excludes, or else against its text."""
         return Edge("dealbreaker", ", ".join(self.excludes) or self.describe(), -1)
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto without the limit's text: not free, too expensive, or what it excludes.
+
+        Otherwise it names no limit. Unless it lists exclusions, it says "may" if the conflict is not `certain`.
+        """
         if self.topic == "time":
             return NOT_FREE if certain else MAY_NOT_BE_FREE
         if self.topic == "money":
@@ -116,10 +129,12 @@ class Offer(BaseValue, title="Help I can give"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: the help, and the option that it is for."""
         return make_key(self.type, self.text, self.subject)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe the offer, as in "Can give people a lift (the lake)"."""
         return f"Can {self.text} ({self.subject})" if self.subject else f"Can {self.text}"
 
 

@@ -103,7 +103,7 @@ class Statement(Value):
 
     @property
     def key(self) -> str:
-        """What it is about, and where. It is the value's key if it holds everywhere."""
+        """The key under which later statements replace it: its value's key, plus any project and occasion."""
         is_scoped = self.scope.project or self.scope.occasion
         return "|".join([self.value.key, *sorted(self.scope.conditions)]) if is_scoped else self.value.key
 
@@ -153,12 +153,15 @@ class Statement(Value):
         return is_changeable and self.status == "suggested" and now - self.stated_at > MAX_UNCONFIRMED_AGE
 
     def revise(self, corrected: "Statement") -> "Statement":
-        """Return its `corrected` form, which `was_ended` if only a correction has given it an end."""
+        """Return `corrected`, marked `was_ended` if it has an end although this statement was made without one."""
         was_lasting = self.valid_until is None or self.was_ended
         return corrected.replace(was_ended=was_lasting and corrected.valid_until is not None)
 
     def limit_to(self, scope: Scope) -> Self:
-        """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""
+        """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project.
+
+        A price limit's occasion that only names a category, such as "hotels", becomes its category.
+        """
         if self.is_vital:
             return self
         if isinstance(self.value, PriceLimit) and scope.occasion:  # One purpose has one key, however it was entered.
@@ -203,8 +206,9 @@ class Statement(Value):
         return self.replace(wording="").restrict("mediator" if self.value.is_hard else "self")
 
     def make_private(self, *, confidential: bool = False) -> Self:
-        """Return a copy whose sentence is withheld, and which is kept back unless an LLM has judged its audience.
+        """Return a private copy, whose sentence is withheld from projects with which its file is shared.
 
+        Unless an LLM chose its audience, nobody hears it either, except the mediator for a bare hard limit.
         `confidential` means that the person asked for secrecy, which overrules the LLM too.
         """
         marked = self.replace(private=True, confidential=self.confidential or confidential)

@@ -67,7 +67,7 @@ def to_probability(log_odds: float) -> float:
 
 
 def quote_person(words: str) -> str:
-    """Return the explanation that consists of the person's own words. No words give ""."""
+    """Return "You said: “...”" with the start of the person's words, or "" if there are none."""
     if not words:
         return ""
     return f"You said: {_quote(words)}"

@@ -25,14 +25,17 @@ class Relationship(BaseValue):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: the relation and the name."""
         return make_key(self.type, self.relation, self.name)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Twin sister: Wenke"."""
         return ": ".join(filter(None, [capitalise(self.relation), self.name]))
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a neutral relation edge for the graph, to the other person's name, or else to the relation."""
         return Edge("relation", self.name or self.relation, 0, 0.6)
 
 
@@ -49,14 +52,17 @@ class PersonalFact(BaseValue, title="Fact about me"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: its attribute, or else its text."""
         return make_key(self.type, self.attribute or self.text)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Return the fact's text, capitalised."""
         return capitalise(self.text)
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a neutral fact edge for the graph, with the fact's text."""
         return Edge("fact", self.text, 0, 0.5)
 
 
@@ -85,6 +91,7 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
     @model_validator(mode="after")
     def _check_not_empty(self) -> Self:
+        """Raise ValueError unless it has a text, an availability or a price."""
         if not self.text.strip() and self.available is None and self.price is None:
             raise ValueError("give at least one of `text`, `available` and `price`")
         return self
@@ -92,6 +99,10 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one.
+
+        A place or thing has one for its availability at the same times, one for its price, and one per text.
+        """
         if self.available is None:
             return make_key(self.type, self.subject, self.text if self.price is None else "price")
         times = self.model_dump_json(include={"intervals", "recurrences"})
@@ -99,11 +110,12 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Café Lume: has a terrace, 30 EUR per person"."""
         return f"{capitalise(self.subject)}: {self.describe_details(timezone)}"
 
     @property
     def is_obstacle(self) -> bool:
-        """Whether it rules its subject out, always or at its times."""
+        """Whether it says that the place or thing cannot be chosen, always or at its times."""
         return self.available is False
 
     def describe_details(self, timezone: str) -> str:
@@ -117,6 +129,7 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for any score, as in "says that Lume has live jazz". Without a text, return ""."""
         if self.text:
             return f"says that {self.subject} {self.text}"
         return super().explain_score(weight)

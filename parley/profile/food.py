@@ -37,24 +37,29 @@ class Allergy(HardOrSoftLimit):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: there is one per allergen."""
         return make_key(self.type, self.allergen)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it as "Allergic to peanut" or, if it is soft, "Mildly intolerant of peanut"."""
         if self.soft:
             return f"Mildly intolerant of {self.allergen}"
         return f"Allergic to {self.allergen}"
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for any score, as in "would rather avoid peanut"."""
         return f"would rather avoid {self.allergen}"
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the graph against the allergen, or a neutral fact if it is soft."""
         return self._build_edge(self.allergen, -1)
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto, certain or not: "is allergic to peanut"."""
         return f"is allergic to {self.allergen}"
 
 
@@ -70,6 +75,7 @@ class Diet(HardOrSoftLimit):
 
     @model_validator(mode="after")
     def _check_not_empty(self) -> Self:
+        """Raise ValueError unless it names a diet or excludes a food."""
         if self.name is None and not self.excludes:
             raise ValueError("give the diet's `name` or the foods that it `excludes`")
         return self
@@ -77,21 +83,30 @@ class Diet(HardOrSoftLimit):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: the diet's name and the excluded foods.
+
+        Vegetarian, vegan and pescatarian count as one name, so they replace each other.
+        """
         name = "animal_products" if self.name in _MUTUALLY_EXCLUSIVE_DIETS else self.name
         return make_key(self.type, name, *sorted(self.excludes))
 
     @property
     def is_conviction(self) -> bool:
-        """Whether the person can sit beside a dish that breaks it, and eat something else."""
+        """Whether it is a diet of belief, such as vegan or halal, with no further excluded foods.
+
+        The person can then sit beside a dish that breaks it, and eat something else.
+        """
         return self.name in _DIETS_OF_CONVICTION and not self.excludes
 
     @property
     @override
     def binds_only_self(self) -> bool:
+        """Always true: others may eat what the person does not."""
         return True
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Vegan, no soy", with "Preferably" in front if it is soft."""
         parts: list[str] = []
         if self.name:
             parts.append(self.name.replace("_", "-"))
@@ -102,10 +117,12 @@ class Diet(HardOrSoftLimit):
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for any score, as in "prefers a vegan diet"."""
         return f"prefers a {self._name_diet()}"
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the named diet, or else against the excluded foods. A soft diet is a fact."""
         if self.name:
             return self._build_edge(self.describe().lower(), 1)
         return self._build_edge(", ".join(self.excludes), -1)
@@ -119,6 +136,7 @@ class Diet(HardOrSoftLimit):
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto, certain or not: "follows a vegan diet" or "does not eat pork"."""
         if self.name is None:
             return f"does not eat {', '.join(self.excludes)}"
         if self.name == "alcohol_free" and not self.excludes:

@@ -224,7 +224,7 @@ class _Workdays:
         return {day: [] if usual[day] else subtract([span], routines[day]) for day, span in self._waking.items()}
 
     def _measure_days(self) -> Daily:
-        """Return the length of each working day."""
+        """Return each day's working hours: the person's stated ones, or else 8, or more if a capacity implies it."""
         usual = {day: sum_durations(times) / _HOUR for day, times in self._usual.items()}
         if self._has_work_hours:
             return usual
@@ -239,7 +239,10 @@ class _Workdays:
         return lengths
 
     def _group_days(self, entry: ProfileEntry, limit: Capacity) -> Iterable[list[date]]:
-        """Return the days that share each of a capacity's amounts."""
+        """Group the days by the day, week or month that a capacity is per.
+
+        A total has one group: the days of the period on which the entry holds.
+        """
         if limit.per == "total":
             return [sorted(self._select_held(entry, self._period.list_days()))]
         groups: defaultdict[str, list[date]] = defaultdict(list)
@@ -254,7 +257,7 @@ class _Workdays:
         return {noon.date() for noon in noons if entry.holds_during(noon, noon + _HOUR)}
 
     def _sum_booked(self, project: str | None = None) -> defaultdict[date, float]:
-        """Add up the work of closed plans, in one project or in all."""
+        """Return the hours of work that other rooms have booked on each day, in one project or, with None, in all."""
         booked: defaultdict[date, float] = defaultdict(float)
         for booking in self._profile.plans.values():
             if project in (None, booking.project):

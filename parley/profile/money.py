@@ -29,21 +29,25 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: there is one per unit and category."""
         return make_key(self.type, self.per, self.category)
 
     @property
     @override
     def binds_only_self(self) -> bool:
+        """Always true: others may pay for what the person skips."""
         return True
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Pays at most 30 EUR per person", or as a wish if it is soft."""
         if self.soft:
             return f"Would rather not pay more than about {self.describe_amount()}"
         return f"Pays at most {self.describe_amount()}"
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for a score: "would rather pay less" if `weight` is negative, else that the price is fine."""
         return "would rather pay less" if weight < 0 else "finds the price acceptable"
 
     def describe_amount(self) -> str:
@@ -54,10 +58,12 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a dealbreaker edge for the graph against any higher price, or a neutral fact if it is soft."""
         return self._build_edge(f"more than {self.describe_amount()}", -1)
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto without the amount: "finds it too expensive", or "may find" if not `certain`."""
         return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
 
     @override
@@ -144,7 +150,7 @@ class MaxPrice(ExtractedClaim):
 
 
 def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
-    """Return a candidate's typed prices, or else its bare `price` as one."""
+    """Return the prices in a candidate's attributes, or else its `price`, if any, without currency or unit."""
     if candidate.attributes.prices or candidate.price is None:
         return candidate.attributes.prices
     return (Price(amount=Decimal(str(candidate.price))),)

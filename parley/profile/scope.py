@@ -27,7 +27,10 @@ class Scope(Value):
 
     @property
     def conditions(self) -> frozenset[str]:
-        """What must be the case for it to apply. "A gift" and "gifts" have the same; "wedding gifts" has one more."""
+        """Tags for where it applies: "in:" with its project, and "for:" with each word stem of its occasion.
+
+        "A gift" and "gifts" have the same; "wedding gifts" has one more.
+        """
         found: set[str] = set()
         if self.project:
             found.add(f"in:{self.project}")

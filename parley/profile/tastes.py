@@ -68,10 +68,12 @@ class Preference(Leaning, title="Like or dislike"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: what is liked or disliked, and the condition."""
         return make_key(self.type, self.subject, self.condition)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Loves Thai food", followed by any condition, rank and importance."""
         return self._qualify(self._describe_feeling())
 
     @property
@@ -92,12 +94,17 @@ class Preference(Leaning, title="Like or dislike"):
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a like or dislike edge for the graph, as strong as the score. Mere tolerance is a neutral fact."""
         if self.is_tolerance:
             return super().to_edge(timezone)
         return Edge.from_score("dislike" if self.score < 0 else "like", self._add_condition(self.subject), self.score)
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for a score, as in "likes tea", or return "" if the person is neutral.
+
+        A like that lowers a score (`weight` below 0) names its rival, if it has one: "prefers tea to coffee".
+        """
         if self.over and self.score > 0 > weight:
             return f"prefers {self.subject} to {self.over}"
         if self.is_tolerance:
@@ -117,21 +124,25 @@ class Opinion(Leaning):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: the claim and its condition."""
         return make_key(self.type, self.statement, self.condition)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Put "Agrees", "Disagrees" or "Undecided" before the claim, and any condition, rank and importance after."""
         if self.agreement == 0:
             return self._qualify(f"Undecided: {self.statement}")
         return self._qualify(f"{'Agrees' if self.agreement > 0 else 'Disagrees'}: {self.statement}")
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a like or dislike edge to the claim for the graph, as strong as the agreement."""
         kind = "dislike" if self.agreement < 0 else "like"
         return Edge.from_score(kind, self._add_condition(self.statement), self.agreement)
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for any score: the person holds or rejects the view. Return "" if they are undecided."""
         if self.agreement == 0:
             return super().explain_score(weight)
         verb = "holds" if self.agreement > 0 else "rejects"
@@ -149,7 +160,7 @@ class Attitude(ExtractedClaim):
     strength: float = 0.6
 
     def build_value(self, _: ZoneInfo) -> Preference | Opinion:
-        """Convert this claim to a profile value, given the author's time zone."""
+        """Convert this claim to a preference or an opinion. Raises ValueError if its strength is beyond 1."""
         if abs(self.strength) > 1:
             raise ValueError("give every `strength` on the scale from 0 to 1")
 

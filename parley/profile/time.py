@@ -82,11 +82,16 @@ class Availability(Limit):
     @property
     @override
     def is_hard(self) -> bool:
+        """Whether it rules times out, as the states "unavailable" and "only" do."""
         return self.state in ("unavailable", "only")
 
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: its routine (sleep or work), or else its times.
+
+        Preferring or avoiding those times has a different key from being free or not.
+        """
         if self.routine:
             return make_key(self.type, self.routine)
         times = self.model_dump_json(include={"intervals", "recurrences"})
@@ -95,6 +100,7 @@ class Availability(Limit):
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Unavailable every Thursday 19:00-21:00", for a reader in an IANA time zone."""
         return f"{_STATES[self.state]} {self.describe_times(timezone)}{_ROUTINES[self.routine]}"
 
     def describe_times(self, timezone: str) -> str:
@@ -108,15 +114,18 @@ class Availability(Limit):
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return an availability edge to its times for the graph: negative if they are unavailable or avoided."""
         prefix = "only " if self.state == "only" else ""
         return Edge.from_score("availability", prefix + self.describe_times(timezone), _EDGE_SCORES[self.state])
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for a score: "likes that time" if `weight` is positive, else "would prefer another time"."""
         return "likes that time" if weight > 0 else "would prefer another time"
 
     @override
     def explain_conflict(self, *, certain: bool) -> str:
+        """Word the reason for a veto: "is not free then", or "may not be free then" if it is not `certain`."""
         return NOT_FREE if certain else MAY_NOT_BE_FREE
 
 
@@ -161,7 +170,7 @@ class Times(ExtractedClaim):
 
 
 def parse_interval(text: str, zone: ZoneInfo) -> Interval:
-    """Parse local dates as `Times` describes them. Raises ValueError."""
+    """Parse a local ISO day, or two days or times joined by "/". A last day is included. Raises ValueError."""
     first, _, last = text.partition("/")
     end = parse_moment(last or first, zone, default_time="24:00")
     return Interval(start=parse_moment(first, zone, default_time="00:00"), end=end)

@@ -26,10 +26,12 @@ class Unread(BaseValue):
     @property
     @override
     def key(self) -> str:
+        """The key that all repetitions of the sentence share, made from its fingerprint."""
         return make_key(self.type, self.fingerprint)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Return the fixed words "An unread sentence"."""
         return "An unread sentence"
 
 

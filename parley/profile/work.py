@@ -33,10 +33,12 @@ class Capacity(Limit, title="Capacity for work"):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: there is one per unit and period."""
         return make_key(self.type, self.unit, self.per)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Can take on at most 5 hours per week"."""
         unit = self.unit.removesuffix("s") if self.amount == 1 else self.unit
         return f"Can take on at most {self.amount:g} {unit} {_PERIODS[self.per].lower()}"
 
@@ -62,18 +64,22 @@ class Skill(BaseValue):
     @property
     @override
     def key(self) -> str:
+        """The key under which a later entry replaces this one: the skill's name, whatever the level."""
         return make_key(self.type, self.name)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
+        """Describe it, as in "Good at cooking"."""
         return f"{_LEVELS[self.level]} {self.name}"
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return a skill edge for the graph, which grows with the level and is negative for no skill."""
         return Edge.from_score("skill", self.name, _EDGE_SCORES[self.level])
 
     @override
     def explain_score(self, weight: float) -> str:
+        """Word the reason for any score, by the level: "is good at cooking" or "is new to cooking"."""
         return f"{'is good at' if self.level in ('competent', 'expert') else 'is new to'} {self.name}"
 
 

@@ -301,7 +301,7 @@ class Ballot(Value):
 
     @property
     def gaps(self) -> list[PendingReason]:
-        """Why the ballot may lack some of the person's wishes and limits."""
+        """Why it may lack some wishes and limits: "import" for text yet to be read, "unrated" if the LLM failed."""
         gaps: list[PendingReason] = ["import"] if self.importing else []
         return [*gaps, "unrated"] if self.llm_failure else gaps
 
@@ -343,7 +343,10 @@ class Absence(Value):
 
 
 def round_down_to_scale(amount: float) -> float:
-    """Round an upper limit down to a mark of the scale, so that keeping the mark keeps the limit."""
+    """Round an upper limit down to the module's fixed scale, such as 7 to 6 or 27 to 20.
+
+    This hides the exact number, and whatever keeps the rounded limit keeps the real one.
+    """
     if amount == 0:
         return 0.0
 

@@ -163,7 +163,7 @@ class RoomConfig(RoomTerms):
         return (*self.proposal.participants, *self.removed)
 
     def admits(self, member: str) -> bool:
-        """Return whether a member of the project may take a seat unasked. One who was removed may not."""
+        """Return whether a member may take a seat unasked: the room is open to members, and they never had one."""
         return self.open_to_members and member not in self.names
 
     def format_names(self, people: Iterable[str]) -> str:

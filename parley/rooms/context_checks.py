@@ -146,9 +146,9 @@ def _list_parts(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[_Part
 
 
 def _list_subjects(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[_Part]:
-    """Return what would happen if these parts were chosen.
+    """Return what would happen if these candidates were chosen, each with its issue and the project's facts.
 
-    Replace a "yes" with its plan, leave out a "no" and what is given up, and add facts.
+    A "yes" is replaced by the thing proposed. A "no" and whatever is given up are left out.
     """
     return [
         (issue, _add_facts(proposal, issue, issue.find_outcome(candidate)))
@@ -181,7 +181,10 @@ def _check_rules(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[Context
 
 
 def _check_plan(proposal: RoomQuestion, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
-    """Check a budget against the total, and any other rule against each item. Most rules concern few of them."""
+    """Check a plan against one of the project's rules: its total against a budget, or else item by item.
+
+    Items that the rule does not concern get no check. `whole` is the plan's issue with its summary.
+    """
     issue, subject = whole
     if isinstance(rule.value, ProjectBudget):
         return list(_check_budget(proposal, rule, rule.value.limit, [(issue, plan.total or subject)]))
@@ -194,7 +197,10 @@ def _check_plan(proposal: RoomQuestion, plan: Plan, rule: ContextRule, whole: _P
 
 
 def _doubt_items(proposal: RoomQuestion, plan: Plan) -> Iterator[ContextCheck]:
-    """Yield an open check for each item of a plan to which an unread decision or note may apply."""
+    """Yield "unknown" checks for the items of a plan that share words with context that no LLM has read.
+
+    A decision that matches no item is cited against the whole plan. Notes are searched by `_check_unread`.
+    """
     context = proposal.project_context
     (issue,) = proposal.issues
     decisions = [citation for citation in context.unread if citation.origin == "result"]
@@ -246,9 +252,10 @@ def _find_judgement(rule: ContextRule, candidate: Candidate) -> ContextStatus | 
 
 
 def _check_names(excluded: Sequence[str], candidate: Candidate, judged: ContextStatus | None) -> ContextStatus:
-    """Check a candidate against an exclusion's names. An exclusion without names covers every candidate.
+    """Return "violated" if the candidate is or contains an excluded name, or if the exclusion has no names.
 
-    An option's text may mislead the LLM, so if it has `judged` an excluded name to be fine, the result is unknown.
+    An option's text may mislead the LLM, so a contained name that it `judged` fine is "unknown". Without such a match,
+    its judgement holds; lacking one, a partial match is "unknown", and none is "met".
     """
     own = collect_name_stems(candidate.label)
     names = [*map(collect_name_stems, excluded)]
@@ -314,7 +321,10 @@ def _check_budget(
 
 
 def _estimate_cost(proposal: RoomQuestion, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest cost in the limit's unit."""
+    """Return a candidate's lowest and highest cost in the limit's unit.
+
+    They are 0 and infinity if its price is missing, disputed or in another currency.
+    """
     unit = limit.per or "group"
     people = proposal.project_context.group_size
     prices = candidate.attributes.prices
@@ -377,7 +387,10 @@ def _merge_attributes(old: OptionAttributes, new: OptionAttributes, *, keep_pric
 
 
 def _check_unread(proposal: RoomQuestion, chosen: Sequence[_Part]) -> list[ContextCheck]:
-    """Search unread notes for the question's words and for prices, without interpreting them."""
+    """Return up to five checks that cite context which no LLM has read, found by words and prices alone.
+
+    First come sentences that may rule out a `chosen` candidate ("unknown"), then related ones ("not_applied").
+    """
     options: list[Candidate] = []
     for issue in proposal.issues:
         options += issue.candidates
@@ -405,7 +418,7 @@ def _check_unread(proposal: RoomQuestion, chosen: Sequence[_Part]) -> list[Conte
 
 
 def _may_rule_out(sentence: str, amounts: Sequence[Price], issue: Issue, candidate: Candidate) -> bool:
-    """Whether a sentence has a lower price, or at least half of the words that set the candidate apart."""
+    """Return whether a sentence has half of the candidate's distinctive words, or `amounts` below its price."""
     own = collect_stems(candidate.label)
     others = (collect_stems(other.label) for other in issue.candidates if other.id != candidate.id)
     own = own.difference(*others) or own

@@ -109,7 +109,7 @@ class Question(Value):
         return self.kind == "unknown" and bool(self.parts)
 
     def place_in(self, room: str, title: str) -> "Question":
-        """Return a room's question as its person gets it, under the ID that an answer has to name."""
+        """Return a copy for the person's inbox, with the room's ID and title, and its own ID as `<room>:<id>`."""
         return self.replace(id=f"{room}:{self.id}", room=room, title=title)
 
 

@@ -74,7 +74,10 @@ class RoomQuestion(Value):
 
     @property
     def background(self) -> tuple[str, ...]:
-        """What an LLM that writes for the room may know of the project: its description, and the rules that apply."""
+        """The project's description and the rules that apply, for an LLM that writes for the room.
+
+        It is empty if guests may read the room.
+        """
         if self.admits_guests:
             return ()
         rules = (rule.quote for rule in self.project_context.rules if rule.issues)
@@ -132,7 +135,7 @@ class RoomQuestion(Value):
 
     @property
     def lacks_period(self) -> bool:
-        """Whether its tasks have an order, which it takes dates to show."""
+        """Whether some task must follow another, but has neither a period nor a fixed time to show that order."""
         return any(task.after and not (task.period or task.is_fixed) for task in self.tasks)
 
     @property
@@ -204,12 +207,12 @@ class RoomQuestion(Value):
         return self.replace(issues=tuple(issues))
 
     def close(self, issues: Iterable[Issue]) -> "RoomQuestion":
-        """Return the question with those of `issues` that have candidates, and with none of them open."""
+        """Return the question with those of `issues` that have candidates, and with no further ideas allowed."""
         rules = self.rules.replace(other_options_welcome=False)
         return self.replace(issues=tuple(issue for issue in issues if issue.candidates), rules=rules)
 
     def may_miss(self, person: str, issue: Issue) -> bool:
-        """Return whether a time may be chosen at which the person is not free. Nobody may miss their own task."""
+        """Return whether a time may win at which the person is not free: they are optional, and it is not a task."""
         return person in self.optional and issue.subject_kind != "task"
 
 
@@ -224,7 +227,7 @@ def format_option(option: Option, issues: Iterable[Issue]) -> str:
 
 
 def list_sittings(candidate: Candidate, proposal: RoomQuestion) -> list[Interval]:
-    """List a candidate's times, without days and stays. A bare "at 11:00" is placed on the day of the question."""
+    """List a candidate's times of at most 12 hours. A bare "at 11:00" is placed on the day of the question."""
     zone = ZoneInfo(proposal.timezone)
     times = candidate.list_times(zone, proposal.asked_at)
     if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
@@ -236,9 +239,11 @@ def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: Zone
     """Return the times that start outside these local hours, or run on for two hours or more after them."""
 
     def is_inside(at: datetime) -> bool:
+        """Return whether a moment's local time of day is within `hours`."""
         return hours[0] <= at.astimezone(zone).time() < hours[1]
 
     def fits(interval: Interval) -> bool:
+        """Return whether an interval starts within `hours`, and ends less than two hours after them."""
         return is_inside(interval.start) and is_inside(max(interval.start, interval.end - _MAX_OVERRUN))
 
     return [interval for interval in times if not fits(interval)]

@@ -113,7 +113,7 @@ class Result(Value):
 
     @property
     def interim_questions(self) -> tuple[Question, ...]:
-        """The questions to ask if the room stays open."""
+        """The questions to ask if the room stays open: in a secret poll, those that reveal nobody's vote."""
         return self.questions if self.blind_questions is None else self.blind_questions
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
@@ -123,7 +123,10 @@ class Result(Value):
 
     @property
     def waiting_for(self) -> Awaited | None:
-        """What the count lacked, apart from people. With an LLM, the room does not close by itself meanwhile."""
+        """What the count lacked: "llm" if that was unavailable, "text" if some is still being read, or None.
+
+        With an LLM, the room does not close by itself meanwhile.
+        """
         if self.llm_failure == "unavailable":
             return "llm"
         return "text" if any(check.kind == "import" for check in self.pending) else None

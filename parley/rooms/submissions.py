@@ -270,5 +270,5 @@ type Submission = Annotated[
 
 
 def is_signed(submission: Submission) -> bool:
-    """Return whether a submission's person is shown even if their ballot is secret."""
+    """Return whether it changes who has a seat or must attend, so that its person is named even in a secret poll."""
     return isinstance(submission, Joined | Left | Removed | AttendanceChanged)

@@ -23,7 +23,7 @@ from parley.text.tables import load_tables
 
 
 def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
-    """Return what a room counts as being about.
+    """Return which of "food" and "place" a room is about, by its stored topics, question and options.
 
     Topics that its opener gave are final. Otherwise a later option can add a topic, but never remove one.
     """
@@ -126,7 +126,7 @@ def _may_be_restaurants(proposal: RoomQuestion) -> bool:
 
 
 def _list_options(issue: Issue) -> list[Candidate]:
-    """Return the subjects of an issue that can have a topic: neither tasks nor mere times."""
+    """Return what twins judge in an issue, except tasks and mere times, which have no topic."""
     if issue.subject_kind == "task":
         return []
     return [subject for subject in issue.list_subjects() if not subject.is_only_a_time(issue.subject_kind)]

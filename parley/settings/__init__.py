@@ -145,7 +145,7 @@ class Settings(BaseSettings):
 
     @property
     def folder(self) -> Path:
-        """The state folder, absolute: relative ones are inside the repository, wherever the process stands."""
+        """The absolute state folder. A relative one is inside `BASE_FOLDER`, whatever the working directory."""
         return self.state if self.state.is_absolute() else BASE_FOLDER / self.state
 
     @property
@@ -182,7 +182,7 @@ class Settings(BaseSettings):
 
     @property
     def provider_accounts(self) -> dict[str, ProviderAccount]:
-        """What the providers' own variables give, in order of precedence."""
+        """The address and key of OpenAI, Anthropic and Google, from their own variables, in order of precedence."""
         return {
             "openai": ProviderAccount(self.openai_base_url, self.openai_api_key),
             "anthropic": ProviderAccount(None, self.anthropic_api_key),
@@ -265,7 +265,10 @@ def load_settings(**overrides: Any) -> Settings:
 
 
 def load_models_dir() -> Path | None:
-    """Read `PARLEY_MODELS_DIR` for the model loader, whose models are shared by the whole process."""
+    """Return `PARLEY_MODELS_DIR` as an absolute path, or None if it is unset and models are downloaded.
+
+    It is read here because models are shared by the whole process.
+    """
     folder = _read_settings().models_dir
     return folder and BASE_FOLDER / folder.expanduser()
 
@@ -309,7 +312,10 @@ def _is_meant_as_setting(name: str) -> bool:
 
 
 def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
-    """Turn on sign-in and accept the server's names. Behind a TLS proxy, the plain port stays local."""
+    """Return the `serve` and `auth` settings for `--share`: sign-in on, and the server's host names allowed.
+
+    It listens on all interfaces, unless a host was set or it is behind a TLS proxy.
+    """
     serve = settings.serve
     machine = socket.gethostname()
     names = [urlsplit(settings.public_url).netloc] if settings.public_url else [machine, f"{machine}.local"]

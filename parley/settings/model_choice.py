@@ -65,7 +65,10 @@ def choose_beside(main: ModelChoice, name: str, accounts: Mapping[str, ProviderA
 
 
 def _split_name(name: str, *, has_url: bool) -> tuple[str | None, str]:
-    """Split "provider:model" into both parts. The provider is None if the name gives none."""
+    """Split "provider:model" into both parts. The provider is None if the name gives none.
+
+    With a base URL (`has_url`), only known providers count, because "mistral:7b" is a model's name.
+    """
     provider, colon, rest = name.partition(":")
     if not colon or (has_url and provider not in _PROVIDERS_AT_A_URL):
         return None, name

@@ -64,7 +64,7 @@ def install_conda_packages(*specs: str, data_only: bool = False) -> Path:
     """
 
     def install(folder: Path) -> None:
-        """Install the packages into a folder, in a child process."""
+        """Install the packages into a folder, in a child process. Raises `DownloadError` if that fails."""
         print(f"Downloading {', '.join(specs)} from {_CHANNEL}", file=sys.stderr)
         # A child process has its own umask, and frees the channel's index when it exits.
         command = [sys.executable, "-m", __name__, "unpack" if data_only else "install", folder, *specs]

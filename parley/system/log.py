@@ -86,7 +86,10 @@ def configure(settings: Settings) -> None:
 
 
 def _attach_scope(record: logging.LogRecord) -> bool:
-    """Copy the scope to the record, because the formatter may run in another context."""
+    """Copy the current transaction, twin and room to a log record, and return True so that it is logged.
+
+    The formatter may run in another context.
+    """
     for name, scope in _SCOPES.items():
         if not hasattr(record, name):
             setattr(record, name, scope.get())
@@ -94,7 +97,10 @@ def _attach_scope(record: logging.LogRecord) -> bool:
 
 
 def _extract_fields(record: logging.LogRecord) -> dict[str, object]:
-    """Return the message and extras. asyncio's messages are cut off before any values."""
+    """Return the fields of a log record that are safe to write: for our own loggers, the message and extras.
+
+    asyncio's messages are cut off before any values, and other libraries give only their source location.
+    """
     if record.name == "asyncio":
         return {"message": re.split(r"[\n(<]", str(record.msg))[0]}
     if record.name.partition(".")[0] not in _OWN_PACKAGES:
@@ -117,6 +123,7 @@ class JsonLinesFormatter(logging.Formatter):
 
     @override
     def format(self, record: logging.LogRecord) -> str:
+        """Write the record as one line of JSON, with its transaction, twin, room and any redacted exception."""
         line: dict[str, object] = {
             "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,
@@ -146,7 +153,10 @@ def _serialize_error(error: BaseException, trace: TracebackType | None) -> dict[
 
 
 def _redact_message(error: BaseException) -> str | None:
-    """Return the part of an error message that cannot contain user text. Most errors quote their input."""
+    """Return the part of an error's message that cannot contain user text, or None if no part is known to be safe.
+
+    Most errors quote their input.
+    """
     match error:
         case ServerFailed():  # about processes and files
             return str(error)[:_MAX_ERROR_LENGTH]

@@ -51,7 +51,7 @@ class HubModel:
         return path
 
     def _fetch_from_hub(self, file: str) -> Path:
-        """Return a file's path in the Hugging Face cache, and download it first if it is not there."""
+        """Return a file's path in the Hugging Face cache, downloading it if necessary. Raises `DownloadError`."""
         from huggingface_hub import hf_hub_download, try_to_load_from_cache  # slow to import
 
         cached = try_to_load_from_cache(self.name, file, revision=self.revision)

@@ -170,7 +170,7 @@ class SharedServer:
 
     @property
     def folder_id(self) -> str:
-        """A value that differs in a copy of the folder, whose pid file must be ignored."""
+        """The lock file's device and inode. They differ in a copy of the folder, whose pid file must be ignored."""
         status = self.lock.stat()
         return f"{status.st_dev}:{status.st_ino}"
 
@@ -349,6 +349,7 @@ def find_free_port() -> int:
 
 
 def _hash_path(folder: Path) -> str:
+    """Return a 12-character hash of the path itself, for the name of its socket folder."""
     return hashlib.sha256(os.fsencode(folder)).hexdigest()[:12]
 
 
@@ -372,7 +373,10 @@ def _try_lock(lock: IO[str]) -> bool:
 
 
 def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: float) -> None:
-    """Launch a server as a daemon that inherits the lock, and wait until it responds. Raises `ServerFailed`."""
+    """Launch a server as a daemon that inherits the lock, and wait until it responds.
+
+    Raises `ServerFailed` if it exits, or is still silent at `deadline` on the monotonic clock.
+    """
     server.pid_file.unlink(missing_ok=True)
     uid = "" if launch.uid is None else str(launch.uid)
     with server.log.open("ab") as log:
@@ -397,7 +401,10 @@ def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: fl
 
 
 def _daemonize(pid_file: str, folder_id: str, uid: str, *command: str) -> None:
-    """Run `command` as a daemon. It must not be the caller's child, because Ray kills a worker's children."""
+    """Fork a daemon that writes its pid file and runs `command`, as the user `uid` unless that is empty.
+
+    It must not be the caller's child, because Ray kills a worker's children.
+    """
     if os.fork():
         return
     os.setsid()
@@ -422,7 +429,10 @@ def reduce_garbage_collection() -> None:
 
 
 def tune_interpreter() -> None:
-    """Reduce the latency that garbage collection and thread switching add. Call it after the imports."""
+    """Exempt existing objects from garbage collection, and switch threads every millisecond, to reduce latency.
+
+    Call it after the imports.
+    """
     gc.freeze()  # otherwise every full collection walks all imported modules
     gc.enable()
     sys.setswitchinterval(0.001)  # a request waits this long for a computing thread after every system call

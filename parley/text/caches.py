@@ -30,6 +30,7 @@ def start_cache_sweeper() -> None:
     """
 
     def sweep() -> None:
+        """Clear the caches every ten minutes, for ever."""
         while True:
             time.sleep(SWEEP_INTERVAL_S)
             clear_caches()

@@ -109,7 +109,10 @@ def _scan_text(text: str) -> Iterator[tuple[int, int]]:
 
 
 def _find_search_windows(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the spans around cheap hints. Running the full patterns over a long text takes seconds."""
+    """Yield the merged character spans around hints of a credential, such as three digits or "password".
+
+    Only these are searched, because running the full patterns over a long text takes seconds.
+    """
     start = 0
     end = 0
     for hint in _HINT.finditer(text):

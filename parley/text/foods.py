@@ -166,7 +166,10 @@ class Lexicon:
         return tokens
 
     def _match_longest(self, parts: Sequence[re.Match[str]], index: int, start: int) -> FoodToken | None:
-        """Match the longest entry at `start`. One word may name several foods."""
+        """Return the token for the longest lexicon entry at the character offset `start`, or None if none matches.
+
+        `parts` are the text's words and marks, and `index` is the one at `start`. One word may name several foods.
+        """
         first = f"{parts[index].string[start : parts[index].end()]} "
         beginning = [entry for size in _KEY_LENGTHS for entry in self._starting.get(first[:size], ())]
         if start > parts[index].start() and not _UNSPACED.match(first):  # "res" is not a meat inside "pescadores"

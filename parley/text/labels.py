@@ -87,7 +87,7 @@ class ParsedLabel(NamedTuple):
 
 @lru_cache(maxsize=4096)
 def read_label(text: str) -> ParsedLabel:
-    """Read a text in which foods may be named in any supported language.
+    """Parse an option's text, with foods in any supported language, into what it names, contains and is free from.
 
     A claim applies to its own phrase ("vegan cheese"). A claim that stands alone ("Pizza, gluten-free") applies to
     every dish, but never to an ingredient that the text names ("Walnut cake, nut-free option").
@@ -142,7 +142,7 @@ def categorise_terms(terms: Iterable[str]) -> Terms:
 
 
 def read_heading(question: str) -> str:
-    """Return a question up to where it may start to list options."""
+    """Return a question up to its first "?" or ":", after which it may list options."""
     return question.partition("?")[0].partition(":")[0]
 
 
@@ -180,7 +180,10 @@ def _split_phrases(clause: str) -> Iterator[list[LabelToken]]:
 
 
 def _find_general_claims(clause: Sequence[Phrase]) -> Iterator[Phrase]:
-    """Yield the phrases that name no thing of their own. "On a vegan base" does not make a whole dish vegan."""
+    """Yield the phrases, such as "gluten-free", that name no thing of their own and so apply to the whole option.
+
+    A diet after a dish in the same clause is left out: "on a vegan base" does not make the dish vegan.
+    """
     sections = load_tables().sections
     follows_thing = False
     for phrase in clause:
@@ -271,7 +274,10 @@ def _expand_phrase(phrase: Phrase, general_absent: Terms, general_diets: Terms) 
 
 
 def _expand_dish(term: str, absent: Terms, preceding: set[str]) -> TermContents:
-    """Expand a dish whose usual ingredients may be replaced by what precedes its name."""
+    """Return what a dish contains, less the `absent` terms and the usual ingredients that `preceding` ones replace.
+
+    For example, a "bean burger" has no beef.
+    """
     tables = load_tables()
     usual = tables.expand(term, absent, defaults="main ingredient" not in preceding)
     replaced = absent | {"wheat"} if "flour substitute" in preceding else absent

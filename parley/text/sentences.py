@@ -115,7 +115,10 @@ def split_blocks(text: str) -> Sequence[Block]:
 
 
 def _promote_to_heading(block: Block, found: list[Block], number: int, text: str) -> Block:
-    """Make a heading of a question, or an item ending in a colon, that directly precedes a list."""
+    """Return the block as a heading if it introduces a list, as a question or an item ending in a colon.
+
+    Otherwise return it unchanged. `number` is its index in `found`.
+    """
     below = found[number + 1] if number + 1 < len(found) else _BREAK
     words = text[block.start : block.end]
     if below is _BREAK or block.kind not in (BlockKind.ITEM, BlockKind.PARAGRAPH) or "\n" in words:
@@ -203,7 +206,10 @@ def _is_continuation(found: list[Block], text: str, line: str) -> bool:
 def _append_block(
     found: list[Block], text: str, kind: BlockKind, start: int, end: int, line: int, level: int = 0
 ) -> None:
-    """Append a block for [start, end) without its surrounding white space, unless it is blank."""
+    """Append a block for [start, end) to `found`, without its surrounding white space, unless it is blank.
+
+    `line` is the offset at which its line starts, and `level` a heading's depth or an item's indent.
+    """
     while start < end and (text[start].isspace() or text[start] == "\ufeff"):
         start += 1
     while end > start and text[end - 1].isspace():
@@ -284,6 +290,7 @@ class ByteOffsets:
         self._starts = [] if self._ascii else list(accumulate(sizes, initial=0))
 
     def __getitem__(self, char: int) -> int:
+        """Return the UTF-8 byte offset of a character offset."""
         return char if self._ascii else self._starts[char]
 
 

@@ -341,6 +341,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
         return round(count * scale / total, 3) if total else None
 
     def round_measure(value: float | None) -> Number:
+        """Round to three decimals, and keep None."""
         return None if value is None else round(value, 3)
 
     identified_words = sum(tally.languages.values())
@@ -387,7 +388,7 @@ def describe_style(tally: StyleTally, name: str) -> str:
 
 
 def _describe_sentences(tally: StyleTally, subject: str) -> str:
-    """Say how long the sentences of `subject` are, and whether they lack capitals or full stops."""
+    """Say how long the sentences of the person named `subject` are, and whether they lack capitals or full stops."""
     length = measure_median_length(tally)
     if length <= 5:
         size = "very short"

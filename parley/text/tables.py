@@ -169,7 +169,10 @@ def merge_contents(parts: Iterable[TermContents]) -> TermContents:
 
 @lru_cache(maxsize=4096)
 def normalise(text: str) -> str:
-    """Return a key that singular and plural share. A stemmer would also join "fishing" and "fish"."""
+    """Reduce a text to lower-case words without accents or plural endings, as a key for the tables.
+
+    A stemmer would also join "fishing" and "fish".
+    """
     return " ".join(map(_drop_plural, split_words(text)))
 
 

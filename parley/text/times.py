@@ -138,7 +138,10 @@ def parse_time_pattern(
 
 
 def place_pattern(pattern: TimePattern, today: date, zone: ZoneInfo) -> list[Interval | Recurrence]:
-    """Convert a pattern to one value for each of its dates and each of its hours."""
+    """Return an interval or a recurrence for each combination of a pattern's date ranges and hours.
+
+    A pattern with neither days nor hours gives none.
+    """
     if not (pattern.has_days or pattern.hours):
         return []
     dates = pattern.dates or (DateRange(date.min, date.max),)
@@ -205,9 +208,10 @@ def _split_times(text: str, today: date) -> list[str]:
 
 
 def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minutes], str]:
-    """Return the hours in a text, and the text without them. A mere start lasts for `minutes`.
+    """Return a text's hours as minutes since midnight, and the text without them. A mere start lasts `minutes`.
 
-    Clock times take precedence over parts of the day: "Friday evening at 8" starts at 20:00.
+    Clock times take precedence over parts of the day: "Friday evening at 8" starts at 20:00. If the text had a date
+    (`is_dated`), a bare "10-12" at its end counts too.
     """
     text = _NIGHTS_AS_UNIT.sub(r"\g<0>_", text)
     digits = digitise_clock_times(text)
@@ -234,9 +238,9 @@ def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minute
 
 
 def _take_certain_weekdays(text: str, *, has_other_times: bool) -> tuple[frozenset[int], str]:
-    """Return the weekdays in a text, and the text without them.
+    """Return the weekdays in a text (0 is Monday), and the text without them.
 
-    A lone "sun" or "sat" among other words is not a weekday.
+    A lone "sun" or "sat" among other words is a weekday only if the text had dates or hours (`has_other_times`).
     """
     weekdays, rest = take_weekdays(text)
     removed = set(split_words(text)) - set(split_words(rest))
@@ -249,6 +253,7 @@ def _strip_connectors(text: str) -> str:
     """Remove words such as "on" and "from" beside the gaps (two or more spaces) that the times have left."""
 
     def is_connector(word: str) -> bool:
+        """Return whether a word is only punctuation, or one that links times, such as "on", "from" or "every"."""
         return _CONNECTOR.fullmatch(word.strip(",.;:()?!")) is not None
 
     pieces = [piece.split() for piece in text.split("  ")]

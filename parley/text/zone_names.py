@@ -63,7 +63,7 @@ def _find_fixed_zone(offset: timedelta) -> tuple[str, ...]:
 
 
 def _keep_distinct(zones: list[ZoneInfo]) -> tuple[str, ...]:
-    """Keep the first zone of each standard time."""
+    """Return the names of the zones, keeping only the first with each standard (winter) UTC offset."""
     distinct: dict[timedelta, str] = {}
     for zone in zones:
         distinct.setdefault(min(offset or timedelta() for offset in _list_offsets(zone)), zone.key)

@@ -99,7 +99,10 @@ class DayOfMonth(NamedTuple):
 
 
 def parse_day(parts: Groups, suffix: str = "") -> DayOfMonth | None:
-    """Convert the groups of `build_date_pattern` that have this suffix. Return None if none matched."""
+    """Return the month, day and any year from a match of `build_date_pattern`, or None if it has no date.
+
+    `suffix` ends the names of its groups, if the regex holds two dates.
+    """
     if iso := parts.get(f"iso{suffix}"):
         year, month, day = map(int, re.split(r"\D", iso))
         return DayOfMonth(month, day, year)

@@ -128,7 +128,10 @@ def _parse_range_in_month(parts: Groups, context: DateContext) -> DateRange | No
 
 
 def _parse_open_range(parts: Groups, context: DateContext) -> DateRange | None:
-    """Parse a range with one open end. In the past, "the notes from December" means that month only."""
+    """Parse "until 3 June" or "after March" as a range whose open end is `date.min` or `date.max`.
+
+    In the past, "the notes from December" means that month only. An invalid date gives None.
+    """
     name = parts.get("whole")
     when = context._replace(missing_year="latest") if parts.get("from") == "since" else context
     days = _parse_month({**parts, "month": name}, when) if name else _parse_single_date(parts, when)

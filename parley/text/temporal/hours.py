@@ -171,7 +171,10 @@ def _scan_clock_times(text: str, earliest: int) -> Iterator[ClockTime]:
 
 
 def _is_after_noon(match: re.Match[str], earliest: int) -> bool:
-    """Return whether an ambiguous start is p.m. It is in "9-11 pm", but not in "10 to 2 pm" or "before 7"."""
+    """Return whether a start without "am" or "pm" is p.m. It is in "9-11 pm", but not in "10 to 2 pm" or "before 7".
+
+    Without other clues, an hour below `earliest` is.
+    """
     start = _parse_clock(match["a"])
     if match["b"] and not _is_ambiguous(match["b"]):
         return "p" in match["b"] and start + NOON < _parse_clock(match["b"])

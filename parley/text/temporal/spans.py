@@ -159,7 +159,10 @@ def _compile_length_after() -> re.Pattern[str]:
 
 
 def _apply_length(first: date, length: re.Match[str]) -> DateRange:
-    """Return the range that starts on `first`. A stay includes the morning after its last night."""
+    """Return the days from `first` that a matched duration such as "3 nights" or "2 weeks" covers.
+
+    A stay includes the morning after its last night.
+    """
     days = parse_count(length["count"] or "") or 1
     if length["fortnights"]:
         days *= 14
@@ -175,7 +178,10 @@ def _compile_week_phrase() -> re.Pattern[str]:
 
 
 def _expand_to_week(day: date, phrase: str) -> DateRange:
-    """Return the day's week or weekend. A weekend includes Friday only if that is the given day."""
+    """Return the day's week from Monday, or its weekend if `phrase` names one.
+
+    A weekend includes Friday only if that is the given day.
+    """
     monday = day - timedelta(days=day.weekday())
     first = 0
     if re.match(unit_word("weekend"), phrase):

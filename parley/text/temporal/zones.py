@@ -55,7 +55,11 @@ def remove_zones(text: str) -> str:
 
 
 def _read_name(name: str, following: str, *, follows_time: bool) -> tuple[str, ...] | None:
-    """Return the IANA zones that some words may mean: None if they name no zone, and () for an unknown one."""
+    """Return the IANA zones that some words may mean: None if they name no zone, and () for an unknown one.
+
+    "PT" or "Pacific" counts only after a time (`follows_time`), and the latter only if the `following` text ends the
+    clause.
+    """
     key = name.lower()
     if re.fullmatch(rf"{OFFSET}|utc|gmt", key):
         return look_up_zone(name)
