@@ -30,7 +30,10 @@ def pytest_itemcollected(item: pytest.Function) -> None:
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    """Not for the session: while Playwright runs, its event loop keeps this thread from async tests."""
+    """Yield a headless Chromium.
+
+    Not for the session: while Playwright runs, its event loop keeps this thread from async tests.
+    """
     assert CHROMIUM, "CI needs Chromium: apt-get install chromium-headless-shell"
     expect.set_options(timeout=TIMEOUT_MS)
     flags = ["--disable-gpu", "--no-proxy-server", "--font-render-hinting=none"]

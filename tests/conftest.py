@@ -40,7 +40,10 @@ GROUPS = ("ray and ingestion servers", "main server", "journeys", "stores", "")
 
 
 def pytest_xdist_auto_num_workers() -> int:
-    """One more than there are cores, because a test of a server mostly waits for it."""
+    """Return the number of test workers.
+
+    One more than there are cores, because a test of a server mostly waits for it.
+    """
     return min(len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count(), MAX_CORES) + 1
 
 

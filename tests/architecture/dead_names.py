@@ -16,13 +16,16 @@ from vulture import Vulture
 class DeadNames(Vulture):
     @override
     def visit_Attribute(self, node: ast.Attribute) -> None:
-        """Setting another object's attribute defines no name: it is a library's, or is reported in its own class."""
+        """Visit an attribute, unless it is being set on another object.
+
+        Setting another object's attribute defines no name: it is a library's, or is reported in its own class.
+        """
         if not isinstance(node.ctx, ast.Store) or ast.unparse(node.value) in ("self", "cls"):
             super().visit_Attribute(node)
 
     @override
     def visit_FunctionDef(self, node: ast.FunctionDef) -> None:
-        """The parameters of an override are its base's."""
+        """Visit a function, and count an override's parameters as used, because its base dictates them."""
         if "override" in map(ast.unparse, node.decorator_list):
             self.used_names.update(arg.arg for arg in node.args.args)
         super().visit_FunctionDef(node)

@@ -39,7 +39,10 @@ def read_sources() -> dict[str, str]:
 
 
 def read_product_sources() -> dict[str, str]:
-    """Exclude tests, tools and benchmarks, which must not share word lists with the product."""
+    """Return the product's source code by file name.
+
+    Exclude tests, tools and benchmarks, which must not share word lists with the product.
+    """
     return {
         name: text
         for name, text in read_sources().items()

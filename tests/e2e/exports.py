@@ -61,7 +61,7 @@ def make_calendar(*events: Mapping[str, str], name: str = "Home") -> str:
 
 
 def make_event(uid: str, title: str, start: str, end: str, **more: str) -> dict[str, str]:
-    """`start` and `end` as in 20260610T100000Z."""
+    """Return a calendar event's fields. Write `start` and `end` as in 20260610T100000Z."""
     return {"UID": uid, "SUMMARY": title, "DTSTART": start, "DTEND": end, **more}
 
 

@@ -192,7 +192,7 @@ class ApiClient:
         return self.http.post(f"/twin/{person}/chat", params={"stream": "false"}, json=payload)
 
     def ask(self, person: str, message: str, **body: Any) -> dict[str, Any]:
-        """The committed answer, in a session of its own unless `session_id` is given."""
+        """Send a chat message and return the committed answer. Without `session_id`, it gets its own session."""
         return self.chat(person, message, **body).raise_for_status().json()
 
     def stream_chat(self, person: str, message: str, **body: Any) -> list[ServerEvent]:

@@ -96,13 +96,19 @@ def append(server: RunningServer, events: list[NewEvent], at: datetime) -> None:
 
 
 def disable_compression(server: RunningServer) -> None:
-    """Postgres compresses an event of over 2 kB, which would hide its words from a search of the files."""
+    """Make Postgres store new events uncompressed.
+
+    Postgres compresses an event of over 2 kB, which would hide its words from a search of the files.
+    """
     with psycopg.connect(_conninfo(server)) as connection:
         connection.execute("ALTER TABLE event ALTER COLUMN payload SET STORAGE EXTERNAL")
 
 
 def flush_tables(server: RunningServer) -> None:
-    """Until a checkpoint, a word may be only in the write-ahead log, where the header of a page can split it."""
+    """Force a checkpoint, so that Postgres writes its tables to disk.
+
+    Until a checkpoint, a word may be only in the write-ahead log, where the header of a page can split it.
+    """
     with psycopg.connect(_conninfo(server)) as connection:
         connection.execute("CHECKPOINT")
 

@@ -134,7 +134,10 @@ IDEAS = {
 
 
 def play_model(request: Request) -> ChatReply:
-    """It finds every limit kept, so whatever is left out was left out by code."""
+    """Answer a request as a scripted LLM.
+
+    It finds every limit kept, so whatever is left out was left out by code.
+    """
     asked = [message["content"] for message in request.body["messages"] if message["role"] == "user"]
     if request.schema_name == "Ideas" and "at most 12 hours" in asked[-1]:
         return ChatReply({"ideas": [make_idea("Ben does the logo", "06-08", "06-19", own_hours=12)]})

@@ -33,7 +33,7 @@ def confirm_address(client: ApiClient, mail: MailServer, person: str) -> None:
 
 
 def decide(client: ApiClient, project: str, winner: str) -> tuple[str, list[str]]:
-    """The first two of three members choose the winner."""
+    """Create a project of three, of whom the first two choose `winner`. Return the room's ID and the members."""
     people = [client.create_person(f"{name}-{project}") for name in ("ana", "ben", "cy")]
     client.create_project(project, *people)
     room = client.open_room(project, f"Dinner: {winner} or rice?", people[:2], expected=2)["room_id"]

@@ -31,7 +31,10 @@ ALLERGY = "Is there anything you cannot eat?"
 
 @pytest.fixture(scope="module")
 def tokens(server: RunningServer, client: ApiClient) -> dict[str, str]:
-    """Ana and Ben share a project, Eve is a stranger. Ana's allergy is not shared."""
+    """Create the people and a planner, and return their tokens by caller.
+
+    Ana and Ben share a project, Eve is a stranger. Ana's allergy is not shared.
+    """
     client.create_group("apis", {"ana": {}, "ben": {}})
     client.create_person(EVE)
     client.ask(ANA, "I am allergic to peanuts.")

@@ -120,7 +120,7 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     undisturbed = ray_client.decide("resumed", "What shall we have for dinner?", people, **request)
 
     def kill_before_result() -> tuple[str, list[ServerEvent]] | None:
-        """None where the room was quicker than the kill."""
+        """Open a room and kill its host in mid-debate. Return its ID and events, or None if it finished first."""
         pids = wait_for(lambda: ray_server.descendants("ray::ProjectorHost"), "the rooms' host is running")
         room = ray_client.open_room("resumed", "What shall we have for dinner?", people, **request)["room_id"]
         events = []

@@ -139,7 +139,10 @@ def test_own_votes_teach_a_twin(client: ApiClient) -> None:
     )
 
     def run_vote(question: str, labels: list[str], voters: list[str]) -> dict[str, Any]:
-        """Ana, Bo and Cy are for every other option, Di and Ed for the rest."""
+        """Run a poll in which `voters` vote by hand, and return the counted room.
+
+        Ana, Bo and Cy are for every other option, Di and Ed for the rest.
+        """
         issues = [{"name": "plan", "options": make_options(*labels)}]
         room = client.decide("camps", question, everybody, issues=issues, mode="poll")["room_id"]
         for uid in voters:

@@ -57,7 +57,10 @@ class Diners(Choir):
         return upload
 
     def debate(self, **terms: object) -> str:
-        """The mediator's proposal loses, and stays on the ballot. Ben then asks his twin about the room."""
+        """Run a debate of Ana and Ben, and return the room's ID.
+
+        The mediator's proposal loses, and stays on the ballot. Ben then asks his twin about the room.
+        """
         people = [self.uid("ana"), self.uid("ben")]
         issues = offer("Sushi", "Pizza")
         room = self["ben"].decide(self.id, "What for dinner? We insist.", people, issues=issues, **terms)["room_id"]

@@ -103,7 +103,10 @@ def outage_server(
 
 @pytest.fixture
 def owner(outage_server: RunningServer) -> Iterator[ApiClient]:
-    """After each test, check that the server recovers and that its logs contain no user text."""
+    """Yield the owner's client.
+
+    After each test, check that the server recovers and that its logs contain no user text.
+    """
     with (client := ApiClient.at(outage_server.url)).http:
         yield client
         client.wait_until_healthy()

@@ -39,7 +39,7 @@ async def http(server: RunningServer) -> AsyncIterator[httpx.AsyncClient]:
 
 @pytest.fixture
 async def family(http: httpx.AsyncClient) -> str:
-    """A project's ID. Mark keeps everything private."""
+    """Create a project of Helen, Mark and Sam, and return its ID. Mark keeps everything private."""
     project = f"family-{uuid4().hex[:6]}"
     profiles = {
         "Helen": [{"type": "price_limit", "amount": 3000, "currency": "GBP", "per": "group"}],

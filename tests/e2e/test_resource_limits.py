@@ -41,7 +41,10 @@ pytestmark = [
 
 @pytest.fixture(scope="module")
 def small_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    """The mount is seen only inside its namespace, and from here through /proc."""
+    """Yield a server whose state is on a small disk.
+
+    The mount is seen only inside its namespace, and from here through /proc.
+    """
     state = tmp_path_factory.mktemp("small")
     environment = server_environment(state, JUNE, SINGLE_PROCESS | NO_ENTITIES | {"PARLEY_SERVE__MAX_ARCHIVE_MB": "8"})
     command = [*_UNSHARE.split(), "sh", "-c", _ON_A_SMALL_DISK, sys.executable]

@@ -75,7 +75,7 @@ class Team:
         return self.client.decide(project or self.id, question, [self.ana, self.ben], seed=1, **fields)
 
     def choose_day(self, project: str = "", occasion: str = "review") -> Json:
-        """Ben can only come on the Tuesday."""
+        """Decide between two days, of which Ben can only come on the Tuesday."""
         self.client.upload(self.ben, {"ben.ics": make_busy_calendar(("20260708T060000Z", "20260708T160000Z", "Audit"))})
         return self.decide(f"When is the {occasion}: 7 July 2026 10:00-11:00 or 8 July 2026 10:00-11:00?", project)
 
@@ -106,7 +106,7 @@ def team(client: ApiClient) -> Team:
 
 @pytest.fixture
 def workers(team: Team) -> Team:
-    """Only Ana has time for a task."""
+    """Return the team with Ben's hours limited, so that only Ana has time for a task."""
     team.enter(person=team.ben, type="capacity", amount=1, per="total")
     return team
 

@@ -34,7 +34,10 @@ def find_markers(text: str) -> set[str]:
 
 
 def extract(text: str) -> dict[str, Any]:
-    """Word each statement without what follows its comma. Only "I hate" is carelessly given with its cause."""
+    """Return a scripted extraction of the statements in a prompt.
+
+    Word each statement without what follows its comma. Only "I hate" is carelessly given with its cause.
+    """
     statements = []
     for found in re.finditer(rf"(I ({'|'.join(_VERBS)}) ([\w ]+))[\w ,]*\.", text[text.index("<text") :]):
         (kind, audience) = _VERBS[found[2]]

@@ -8,7 +8,10 @@ _LISTS = {"met": "keeps", "unknown": "may_break", "violated": "breaks"}
 
 
 def make_judgement(*options: int, **fields: object) -> dict[str, object]:
-    """Unless `fields` say otherwise, it has no opinion and checks nothing."""
+    """Build an LLM's judgement of these options.
+
+    Unless `fields` say otherwise, it has no opinion and checks nothing.
+    """
     return {"options": list(options), "reason": REASON, "basis": "unknown", "rating": 2.5} | fields
 
 

@@ -223,7 +223,7 @@ def embedding(text: str, dimension: int) -> list[float]:
 
 
 def _base64(vector: list[float]) -> str:
-    """What the official client asks for by default: little-endian 32-bit floats."""
+    """Encode a vector as base64 of little-endian 32-bit floats, the official client's default."""
     return base64.b64encode(struct.pack(f"<{len(vector)}f", *vector)).decode()
 
 

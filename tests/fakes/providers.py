@@ -584,7 +584,10 @@ class Gemini(Provider):
         return Prompt(model, messages, limit, thinks, method == "streamGenerateContent")
 
     def _get_thinking(self, body: Json) -> Json:
-        """Google accepts a field's name in snake case or camel case."""
+        """Return a request's thinking settings, with normalised names.
+
+        Google accepts a field's name in snake case or camel case.
+        """
         config = body.get("generationConfig", {}).get("thinkingConfig", {})
         return {name.replace("_", "").lower(): value for name, value in config.items()}
 

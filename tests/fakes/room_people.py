@@ -156,7 +156,7 @@ class RoomHarness:
         self.journal = VolatileJournal(self.clock, self.leases)
 
     def room(self, *people: ScriptedTwin, owner: str = "first", **parts: Any) -> Room:
-        """`parts` are further arguments of `Room`."""
+        """Build a room of these twins. `parts` are further arguments of `Room`."""
         room = self.config.proposal.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
         return Room(

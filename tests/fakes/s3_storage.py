@@ -29,7 +29,7 @@ class S3Storage:
         return {f"PARLEY_S3__{name.upper()}": value for name, value in given.items()}
 
     def holds(self, word: str) -> bool:
-        """In any version."""
+        """Return whether any version of any object contains the word."""
         with self._lock:
             return any(
                 word.encode() in (data or b"") for version in self.versions.values() for data in version.values()

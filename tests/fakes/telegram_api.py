@@ -168,7 +168,10 @@ class TelegramApi:
         return types.messages.Dialogs(dialogs, [], [group.entity for group in self.groups], self.people)
 
     def _history(self, request: Any) -> Any:
-        """By core.telegram.org/api/offsets: newest first from below the offset, shifted by add_offset."""
+        """Return a page of a group's messages.
+
+        By core.telegram.org/api/offsets: newest first from below the offset, shifted by add_offset.
+        """
         group = self._find_group(request.peer)
         if group is None:
             return RpcFailure(400, "CHANNEL_PRIVATE")

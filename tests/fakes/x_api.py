@@ -25,7 +25,7 @@ class Account:
 
 
 def x_api(accounts: dict[str, Account], rejections: Iterable[Answer | None] = ()) -> HttpServer:
-    """`accounts` by handle; what is added to them later is served."""
+    """Build a fake of X's API that serves `accounts` by handle, including later additions."""
     waiting = iter(rejections)
 
     def answer(request: Request) -> Answer | None:

@@ -8,12 +8,12 @@ from negotiation.people.consent import IssueDiff
 
 
 def _forget_vetoes_of_absent_twins() -> AbstractContextManager[Any]:
-    """A twin that misses a ballot would lose the vetoes of its last one."""
+    """Plant a defect: a twin that misses a ballot loses the vetoes of its last one."""
     return patch("negotiation.tally.recall_ballot", lambda *_: None)
 
 
 def _forget_vetoes_with_their_options() -> AbstractContextManager[Any]:
-    """Removing an option and adding it again would lift a person's veto."""
+    """Plant a defect: removing an option and adding it again lifts a person's veto."""
     return patch.object(IssueDiff, "list_heirs", lambda *_: [])
 
 

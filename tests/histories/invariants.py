@@ -100,7 +100,7 @@ class Referee:
         return {uid for uid in self._group.seated if people[uid].proposals.get(id) is is_possible}
 
     def _check_winner(self, result: Result) -> None:
-        """Nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
+        """Check that nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
         group = self._group
         assert not self._list_answering(result, is_possible=False), "a proposal wins against a veto"
         for item in self._list_winners(result):
@@ -112,7 +112,10 @@ class Referee:
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
     def _check_cards(self, result: Result) -> None:
-        """Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders."""
+        """Check the questions that people are asked.
+
+        Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders.
+        """
         asked = self._history.list_open_questions()
         assert len({question.person for question in asked}) == len(asked), "somebody has two questions"
         for card in filter(lambda question: question.kind == "rating", asked):
@@ -125,7 +128,7 @@ class Referee:
                 assert item not in self._group.people[card.person].vote, f"a card has {item}, which is rated"
 
     def _check_waiting(self) -> None:
-        """An open room has somebody to wait for, and time left."""
+        """Check that an open room has somebody to wait for, and time left."""
         now = self._system.clock.now()
         group = self._group
         assert self._history.get_config().wait_for_people, "a room that does not wait is still open"
@@ -137,7 +140,7 @@ class Referee:
             assert is_asking or not all(map(group.has_answered, group.seated)), "the room waits for nobody"
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
-        """A room closes only for a reason, and decides if it can."""
+        """Check that a room closes only for a reason, and decides if it can."""
         now = self._system.clock.now()
         group = self._group
         reason = self._history.closed_by
@@ -166,7 +169,10 @@ class Referee:
         self.seen |= {f"closed by: {reason}", f"outcome: {result.outcome}"}
 
     async def _check_publication(self) -> None:
-        """A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open."""
+        """Check what the room shows of the votes.
+
+        A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open.
+        """
         group = self._group
         reader = self._group.seated[0]
         state = await self._system.read(reader)
@@ -188,7 +194,7 @@ class Referee:
             assert row.yes >= group.count_answers(item, "yes"), "a vote was lost"
 
     def _check_conflicts(self) -> None:
-        """Whoever is endangered by a decision that lies ahead is told, and nobody without a limit is."""
+        """Check that whoever is endangered by an upcoming decision is told, and nobody without a limit is."""
         group = self._group
         record = self._history.current
         assert all(group.people[uid].limits for uid in self._system.inbox), "somebody is warned without cause"
@@ -204,7 +210,7 @@ class Referee:
                 self.seen.add("conflict reported")
 
     async def _check_bookings(self, *, has_closed: bool) -> None:
-        """Only closing books time, for exactly those who can come. Leaving frees it."""
+        """Check that only closing books time, for exactly those who can come, and that leaving frees it."""
         group = self._group
         expected = {uid: start for uid, start in self._bookings.items() if uid in group.seated}
         booked = {uid: slots[0].start for uid, slots in (await self._system.list_bookings()).items()}
@@ -217,7 +223,7 @@ class Referee:
         self._bookings = booked
 
     def _check_announcements(self, *, has_closed: bool) -> None:
-        """A draft notifies nobody, and only a closing tells a participant of a result."""
+        """Check that a draft notifies nobody, and that only a closing tells a participant of a result."""
         notifications = derive_notifications(self._system.events, self._system.clock.now()).notifications
         assert self._history.status != "draft" or not notifications
         results = {

@@ -176,7 +176,10 @@ class RoomMachine(RuleBasedStateMachine):
     @precondition(lambda self: self._list_questions("rating"))
     @rule(which=_INDEX, ratings=_BALLOT, new_limit=st.none() | _INDEX)
     def rate(self, which: int, ratings: Sequence[str], new_limit: int | None) -> None:
-        """With a `new_limit`, the card is out of date by the time it is answered."""
+        """Answer a rating card.
+
+        With a `new_limit`, the card is out of date by the time it is answered.
+        """
         card = _pick(self._list_questions("rating"), which)
         if new_limit is not None:
             self.add_limit(self.group.seated.index(card.person), new_limit, confidential=False)
@@ -215,7 +218,7 @@ class RoomMachine(RuleBasedStateMachine):
     @_in_state("draft", "open", "closed")
     @rule(waves=st.sampled_from([[1]] * 30 + [[2]] * 8 + [[1] * 11]), ballot=st.none() | _BALLOT)
     def join(self, waves: list[int], ballot: Sequence[str] | None) -> None:
-        """Friends follow a link, and vote as they join. The room counts after each wave."""
+        """Let friends join by a link and vote. The room counts after each wave."""
         for size in waves:
             free = MAX_PEOPLE - len(self.group.seated)
             for _, uid in zip(range(min(size, free)), self._strangers, strict=False):
@@ -271,7 +274,10 @@ class RoomMachine(RuleBasedStateMachine):
     @_in_state("draft", "open", "closed")
     @rule(who=_INDEX, withdraws=st.booleans())
     def comment(self, who: int, withdraws: bool) -> None:
-        """The model does not change: words are neither a vote nor consent."""
+        """Post a comment, request a debate round, and optionally withdraw the comment.
+
+        The model does not change: words are neither a vote nor consent.
+        """
         id = str(derive_id("comment", self.system.history.version))
         uid = _pick(self.group.seated, who)
         assert self._submit(Message(id=id, person=uid, text=f"Curry is fine for me, at any time. {id[::-1]}"))

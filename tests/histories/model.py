@@ -64,7 +64,10 @@ class Person:
             self.risked |= self.limits.keys()
 
     def rate(self, item: Item, answer: str, quoted: Collection[str]) -> None:
-        """A card waives no limit. A yes on it only settles the doubts about the entries that it `quoted`."""
+        """Record the person's answer on a rating card.
+
+        A card waives no limit. A yes on it only settles the doubts about the entries that it `quoted`.
+        """
         self.vote[item] = answer
         if answer != "no" and item.hazard == UNKNOWN:
             self.risked |= {hazard for hazard, entry in self.limits.items() if entry in quoted}
@@ -108,7 +111,10 @@ class Group:
                 person.accept(item)
 
     def replace_item(self, old: Item, new: Item) -> None:
-        """Votes lapse, but a veto stays with the label of a dish, or with a time."""
+        """Replace an item with a new one.
+
+        Votes lapse, but a veto stays with the label of a dish, or with a time.
+        """
         self.items[self.items.index(old)] = new
         if old.is_time and old.hazard != new.hazard:
             return

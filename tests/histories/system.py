@@ -107,7 +107,10 @@ class _Handle:
         return await make_handle(self.twin).call(method, *arguments)
 
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Stands for an LLM that loves every wording, and finds nothing against it."""
+        """Return the twin's ballot, with the top score for the mediator's proposal.
+
+        Stands for an LLM that loves every wording, and finds nothing against it.
+        """
         ballot = await self.call(Twin.cast_ballot, proposal, lines)
         return ballot.replace(mediated=proposal.mediated and Rating(option=proposal.mediated.id, score=5, confidence=1))
 
@@ -116,7 +119,10 @@ class _Handle:
 
 
 async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
-    """Scripted. It proposes the first of each list and then the second, whatever is ruled out, and repeats comments."""
+    """Draft a record as a careless mediator.
+
+    It proposes the first of each list and then the second, whatever is ruled out, and repeats comments.
+    """
     lines = [Line(section="decision", text="Do it.")]
     lines += [Line(section="reasons", text=message.text) for message in briefing.proposal.messages]
     if not briefing.may_propose:

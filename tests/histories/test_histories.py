@@ -18,7 +18,7 @@ def test_generated_histories_break_no_rule() -> None:
 
 @contextmanager
 def open_room(topic: str = "dish", size: int = 2) -> Iterator[RoomMachine]:
-    """The first person has a limit against the first option."""
+    """Yield an open room whose first person has a limit against the first option."""
     room = RoomMachine()
     try:
         room.open(topic=topic, size=size, missing=None, terms={"wait_for_people": True}, limits=[(0, 0, False)])

@@ -16,7 +16,10 @@ def main(file: Path) -> None:
 
 
 def own_peak() -> int:
-    """In KiB. `ru_maxrss` would begin with what the test runner held when it started this process."""
+    """Return this process's peak memory in KiB.
+
+    `ru_maxrss` would begin with what the test runner held when it started this process.
+    """
     status = dict(line.split(":", 1) for line in Path("/proc/self/status").read_text().splitlines())
     return int(status["VmHWM"].split()[0])
 

@@ -33,7 +33,7 @@ def make_room_config(room: str) -> RoomConfig:
 
 
 def people() -> list[ScriptedTwin]:
-    """They propose, disagree and rule out."""
+    """Return three scripted twins that propose films, disagree and rule one out."""
     films = make_candidates("a", "b", "c", "d")
     return [
         ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),

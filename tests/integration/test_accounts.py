@@ -51,7 +51,7 @@ class User:
 
 @pytest.fixture
 async def ana(postgres: Postgres) -> User:
-    """She came by an invitation link."""
+    """Return a signed-in user who came by an invitation link."""
     user = User(postgres)
     await user.sessions.start(user.issue(invitation="link"), user.person, is_new=True)
     return user

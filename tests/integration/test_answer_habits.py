@@ -24,7 +24,10 @@ class EditedModel:
 
 
 def describe(result: object) -> str:
-    """A context rule's quote is copied from its source only after its job."""
+    """Return a result's `repr` without the quotes of context rules.
+
+    A context rule's quote is copied from its source only after its job.
+    """
     return re.sub(r"quote='[^']*', type=", "", repr(result))
 
 

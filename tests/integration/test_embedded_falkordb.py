@@ -33,7 +33,7 @@ def folder(tmp_path: Path) -> Iterator[Path]:
 
 
 def start_in_subprocess(folder: Path, then: str = "") -> subprocess.Popen[str]:
-    """Another process that starts or joins."""
+    """Launch a process that starts or joins the folder's FalkorDB."""
     return subprocess.Popen(
         [sys.executable, "-c", START_SCRIPT + then, str(folder)], cwd=REPOSITORY, stdout=subprocess.PIPE, text=True
     )

@@ -43,7 +43,7 @@ def empty_folder(tmp_path: Path) -> Iterator[Path]:
 
 
 def start_in_subprocess(folder: Path, then: str = "") -> subprocess.Popen[str]:
-    """Another process that starts or joins."""
+    """Launch a process that starts or joins the folder's Postgres."""
     return subprocess.Popen(
         [sys.executable, "-c", START_SCRIPT + then, str(folder)], cwd=REPOSITORY, stdout=subprocess.PIPE, text=True
     )

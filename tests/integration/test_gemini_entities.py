@@ -22,7 +22,7 @@ type Connect = Callable[..., GeminiExtractor]
 
 @pytest.fixture
 async def connect() -> AsyncIterator[Connect]:
-    """Each backend stands for a process of one server."""
+    """Yield a factory of Gemini backends, each of which stands for a process of one server."""
     store = MemoryTrafficStore()
     backends = list[GeminiExtractor]()
 

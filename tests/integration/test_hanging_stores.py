@@ -46,7 +46,10 @@ def hanging_briefly(pid_file: Path) -> Iterator[None]:
 
 
 def shorten_timeout(wait: Callable[..., Any]) -> Callable[..., Any]:
-    """psycopg waits twice five seconds for a statement to be cancelled."""
+    """Wrap `wait` so that its timeout is a tenth as long.
+
+    psycopg waits twice five seconds for a statement to be cancelled.
+    """
     return lambda *given, timeout=None, **named: wait(*given, timeout=timeout and timeout / 10, **named)
 
 

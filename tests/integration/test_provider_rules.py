@@ -86,7 +86,7 @@ plain_and_streamed = pytest.mark.parametrize("streamed", [False, True], ids=["pl
 
 @pytest.fixture
 async def connect(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Connect]:
-    """Starts a route's server, and a model with the given settings. With `reply=None`, it answers the jobs."""
+    """Yield a function that starts a route's server and a model. With `reply=None`, the server answers the jobs."""
 
     def start(
         route: Route, reply: str | None = REPLY, key: str = KEY, **settings: object

@@ -28,7 +28,7 @@ KILL_POINTS = [
 
 
 async def run_until_killed(conninfo: str, room: str, step: str) -> int | None:
-    """The exit code of a process of its own; -9: it was killed."""
+    """Run a room in a process that dies at `step`. Return its exit code, which is -9 if it was killed."""
     forks = multiprocessing.get_context("forkserver")
     forks.set_forkserver_preload(["tests.integration.room_preload"])
     process = forks.Process(target=run, args=(conninfo, room, step))

@@ -73,7 +73,7 @@ async def ana(adapters: Adapters) -> str:
 
 @pytest.fixture
 async def zoe(adapters: Adapters) -> str:
-    """Her folder is scanned after Ana's."""
+    """Register Zoe, whose folder is scanned after Ana's, and return her ID."""
     uid = f"zoe{next(_numbers)}"
     await adapters.registry.put_person(Person(uid=uid, name="Zoe"), "t")
     return uid

@@ -102,7 +102,10 @@ class Writer(Owner):
         return str(new.id)
 
     async def write(self, form: str, *texts: str) -> None:
-        """A chat message must fail at its first reading."""
+        """Submit the texts as posts, a chat message or an upload, and project them.
+
+        A chat message must fail at its first reading.
+        """
         if form == "posts":
             for text in texts:
                 await self.append(WordsPosted(project=self.project, text=text))

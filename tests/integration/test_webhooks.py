@@ -52,7 +52,7 @@ class WebhookHarness:
         await self._journal.append(events, "t")
 
     async def send(self, networks: str = "127.0.0.0/8") -> list[tuple[int, int, int]]:
-        """Until nothing is due. Returns (delivered, waiting, given up) of the project's webhooks."""
+        """Send until nothing is due. Return (delivered, waiting, given up) for each of the project's webhooks."""
 
         async def resolve(*_: object) -> list[str]:
             return ["127.0.0.1"]

@@ -285,7 +285,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
 
 
 def ask_second_question(tab: Tab) -> None:
-    """The twins answer it without their people."""
+    """Make the guests members, and ask a question that the twins answer without their people."""
     tab.follow("All rooms")
     tab.press("Make all guests members")
     tab.press("Make them members")

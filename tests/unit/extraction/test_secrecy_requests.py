@@ -31,7 +31,7 @@ def make_upload(later: int = 0) -> UploadContext:
 
 
 def chat(*lines: Line, newest_first: bool = False) -> ParsedDocument:
-    """(author, words) or (author, words, thread), one a minute."""
+    """Build a parsed chat from (author, words) or (author, words, thread), a minute apart."""
     text = ""
     items = list[Item]()
     for minute, (author, words, *thread) in enumerate(lines):

@@ -13,7 +13,7 @@ def meet(uid: str, day: int, more: str = "") -> str:
 
 
 def stamped(day: int, *events: str, name: str = "Work") -> bytes:
-    """An export of that day in May."""
+    """Build a calendar export whose events are stamped with this day of May 2026."""
     return export(*(f"{event}\nDTSTAMP:202605{day:02}T080000Z" for event in events), name=name)
 
 

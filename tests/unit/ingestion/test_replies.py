@@ -20,7 +20,7 @@ CHAT = [(1, "Ben Hall", ASKED), (2, "Ben Hall", OTHER), (3, "Ana Sousa", NO)]
 
 
 def write_slack(*messages: tuple[str, str, int | None]) -> str:
-    """Take each message's author, its text, and the index of its thread's root."""
+    """Write a Slack export from each message's author, its text, and the index of its thread's root."""
     records = []
     for index, (author, text, root) in enumerate(messages):
         record = {"type": "message", "user": author, "user_profile": {"real_name": author}, "text": text}

@@ -195,7 +195,7 @@ def test_oversized_member_is_rejected_alone() -> None:
 
 
 def mailbox(mails: int) -> bytes:
-    """As Google Takeout writes it: each mail with a picture that is larger than its words."""
+    """Build a Google Takeout mailbox in which each mail has a picture that is larger than its words."""
     picture = b64encode(os.urandom(40_000)).decode()
     return "".join(
         f"From {number}@xxx Sat Jun 13 19:25:10 +0000 2026\r\nX-GM-THRID: {number}\r\nFrom: Ana <ana@mail.example>\r\n"

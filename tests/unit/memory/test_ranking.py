@@ -24,7 +24,10 @@ def message(id: str, text: str, **metadata: Any) -> Memory:
 
 
 async def search(question: str, *memories: Memory, hidden: str = "") -> list[str]:
-    """The store returns the memories that have a score, which is their cosine."""
+    """Search these memories, and return the IDs of the hits.
+
+    The store returns the memories that have a score, which is their cosine.
+    """
     memory_store = AsyncMock(search=AsyncMock(return_value=[memory for memory in memories if memory.score]))
 
     def is_allowed(memory: Memory) -> bool:

@@ -30,7 +30,7 @@ def configure(*tasks: IssueRequest, **terms: Any) -> RoomConfig:
 
 
 async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
-    """Return what Ben reads."""
+    """Run a room that assigns the tasks, and return it as Ben sees it."""
     room = await group.decide(**{"question": "Who does what?", "issues": tasks, "period": TWO_WEEKS} | terms)
     return await group.read(room, "ben")
 

@@ -38,7 +38,7 @@ def guess(*scores: float, confidence: float = 0.58) -> list[Rating]:
 
 
 def build_inputs(rows: list[list[Rating]], rule: str = "star") -> TallyInput:
-    """Each row has one person's ratings on A and B."""
+    """Build a tally's input from rows that each have one person's ratings of A and B."""
     ballots = {}
     counted = []
     for number, (a, b) in enumerate(rows):

@@ -40,7 +40,7 @@ def ballot(
     scores: Mapping[str, Mapping[str, float]],
     importance: Mapping[str, float] | None = None,
 ) -> Ballot:
-    """Scores by issue and candidate; below 0 is a veto."""
+    """Build a ballot from scores by issue and candidate. A score below 0 is a veto."""
     return Ballot(
         person=person,
         importance=dict(importance or {}),

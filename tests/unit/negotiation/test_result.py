@@ -29,7 +29,7 @@ def make_harness(names: Sequence[str] = "abc", **terms: Any) -> RoomHarness:
 
 
 async def count(scores: Mapping[str, Sequence[float]], **terms: Any) -> Result:
-    """Scores are on a, b and c. One below 0 is a veto."""
+    """Run a room on each person's scores for a, b and c, and return its result. A score below 0 is a veto."""
     twins = []
     for person, own in scores.items():
         likes = {name: score for name, score in zip("abc", own, strict=True) if score >= 0}

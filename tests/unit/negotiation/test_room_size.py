@@ -18,7 +18,10 @@ POLL = {"issues": [issue("film", "a", "b", "c").model_dump()], "mode": "poll"}
 
 
 def make_crowd(people: Sequence[str] = PEOPLE, **vetoes: int) -> list[ScriptedTwin]:
-    """All prefer a to b to c. The first `vetoes[id]` people rule out a candidate."""
+    """Build a scripted twin for each person.
+
+    All prefer a to b to c. The first `vetoes[id]` people rule out a candidate.
+    """
     return [
         ScriptedTwin(person, {"a": 5, "b": 4, "c": 3}, frozenset(id for id, count in vetoes.items() if at < count))
         for at, person in enumerate(people)

@@ -19,7 +19,7 @@ Scores = Sequence[Mapping[str, float]]
 
 
 def ballots(scores: Scores) -> list[CountedBallot]:
-    """One ballot a row: p0, p1 ...; a score below 0 is a veto."""
+    """Build a counted ballot from each row of scores. A score below 0 is a veto."""
     return [
         CountedBallot(
             person=f"p{n:02}",

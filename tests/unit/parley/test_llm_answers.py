@@ -43,7 +43,10 @@ class UnrelatedItems(Value):
 
 
 async def check_tools(model: ChatModel) -> list[str]:
-    """No ability test calls tools, as a chat may."""
+    """Ask the model to call a tool, and return what it got wrong.
+
+    No ability test calls tools, as a chat may.
+    """
     messages = [
         ChatMessage(role="system", content="Use tools."),
         ChatMessage(role="user", content="Look at the second."),

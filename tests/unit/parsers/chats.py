@@ -59,7 +59,7 @@ def mutations(draw: Any, sample: bytes) -> bytes:
 
 
 def assert_parsed_or_rejected(name: str, data: bytes) -> None:
-    """Anything else that is raised fails the test."""
+    """Assert that a chat is either parsed, or rejected with a code, a message and advice."""
     try:
         parse_chat(name, data)
     except RejectedInputError as rejection:

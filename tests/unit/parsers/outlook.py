@@ -11,7 +11,7 @@ _SMALL = 64
 
 
 def msg(fields: dict[str, str | bytes], sent: datetime | None = None) -> bytes:
-    """Fields by their tags: "1000" is the body, "0C1A" who sent it."""
+    """Build an Outlook .msg file from fields by their tags: "1000" is the body, "0C1A" the sender."""
     streams = {
         f"__substg1.0_{tag}{'001F' if isinstance(value, str) else '0102'}": value.encode("utf-16-le")
         if isinstance(value, str)
@@ -29,7 +29,10 @@ def msg_without_unicode(body: bytes, code_page: int) -> bytes:
 
 
 def _compound(streams: dict[str, bytes]) -> bytes:
-    """One table of sectors first, then the directory, the table of small sectors, and the small sectors."""
+    """Pack the streams into a compound file.
+
+    One table of sectors first, then the directory, the table of small sectors, and the small sectors.
+    """
     small = b""
     chains = list[int]()
     entries = list[bytes]()

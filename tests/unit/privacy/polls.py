@@ -24,12 +24,15 @@ class Poll:
 
     @classmethod
     async def open(cls, *issues: IssueRequest, ana: str = "", **terms: Any) -> Self:
-        """`ana` is her diary. The other twins know nothing."""
+        """Open a poll of Ana, Ben and Cem. `ana` is her diary; the other twins know nothing."""
         group = await Group.create(ana=ana, ben="", cem="")
         return cls(group, await group.decide(issues=issues, **{"question": "Which?", "expected": 3} | terms))
 
     async def vote(self, **ballots: str) -> None:
-        """A ballot has one character per row: y, n, ~ for "if need be", or - to leave it to the twin."""
+        """Cast each person's ballot.
+
+        A ballot has one character per row: y, n, ~ for "if need be", or - to leave it to the twin.
+        """
         for person, marks in ballots.items():
             form = build_ballot_form(await self.group.get_history(self.room), person)
             rows = [(section.issue, row.option.id) for section in form.list_sections((), {}) for row in section.rows]

@@ -20,7 +20,7 @@ BARE_LIMIT = "I have to rule out ladders."
 
 
 async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
-    """Without `answers`, the messages are read offline."""
+    """Send Ana's messages and return her twin. Without `answers`, they are read offline."""
     world = TwinWorld({"ana": "Ana"})
     if answers:
         world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction(*answers)))

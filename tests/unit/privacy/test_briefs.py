@@ -26,7 +26,7 @@ FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
 
 @pytest.fixture
 async def band() -> Group:
-    """Cleo has not chosen a mode."""
+    """Create a group in which Ana and Ben let their twins speak, and Cleo has not chosen a mode."""
     group = await Group.create(
         ana=f"{FOR}\n\nI like jazz.\n\nI prefer tea to coffee.\n\n{HOURS}",
         ben="I hate karaoke, because of zqxcause.\n\nI love jazz.\n\nI prefer coffee to tea.\n\nI like sushi.",

@@ -36,7 +36,7 @@ RATING = PrivateRating(
 
 
 def is_sealed(model: type) -> bool:
-    """A question is written for its person, who gets all of it."""
+    """Return whether a model is a sealed or twin record. A question is not: its person gets all of it."""
     is_shared = model.__module__ == Public.__module__ or model in (Turnout, Question, QuestionPart, Source)
     return model.__module__.startswith(SEALED_MODULES) and not is_shared
 

@@ -81,7 +81,7 @@ def make_evaluator() -> Evaluator:
 
 
 def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
-    """The entries are stated in this order, a second apart."""
+    """Build Ana's disclosure policy from entries that she stated in this order, a second apart."""
     events = []
     for at, entry in enumerate(known, 1):
         dated = entry if isinstance(entry, Busy) else entry.replace(stated_at=NOW + timedelta(seconds=at))

@@ -35,7 +35,10 @@ LINES = ("We eat early.", "Ana agrees.")
 
 
 def propose(wording: str, *new: Candidate, asked: RoomQuestion = DINNER, listed: int = 1) -> RoomQuestion:
-    """The mediator chooses the `new` candidates, or else the first few that are `listed`."""
+    """Return the question with a mediator's proposal added.
+
+    The mediator chooses the `new` candidates, or else the first few that are `listed`.
+    """
     [issue] = asked.issues
     option = make_option([issue.choose(*(new or issue.candidates[:listed]))], wording)
     return asked.replace(issues=[issue.extend(new)], mediated=option)

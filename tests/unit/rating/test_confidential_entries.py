@@ -51,7 +51,7 @@ HOUR = timedelta(hours=1)
 
 
 async def make_twin(*entries: ProfileEntry) -> Twin:
-    """The group may hear everything that is not private."""
+    """Build Ana's twin with these entries. The group may hear all that are not private."""
     world = TwinWorld({"ana": "Ana"})
     world.dependencies = replace(world.dependencies, matcher=LiteralMatcher())
     await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in entries], "t")

@@ -49,7 +49,7 @@ async def open_room(group: Group, *issues: dict[str, Any], **terms: Any) -> str:
 
 
 async def decide(group: Group, *issues: dict[str, Any], **terms: Any) -> str:
-    """Ana and Ben vote for the first option of each issue, and the room closes."""
+    """Open a room, let Ana and Ben vote for each issue's first option, close it, and return its ID."""
     room = await open_room(group, *issues, **terms)
     for person in ("ana", "ben"):
         await vote(group, room, person, *(issue["options"][0]["label"] for issue in issues))

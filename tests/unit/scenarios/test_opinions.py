@@ -15,7 +15,7 @@ from scenarios.reporting import Progress
 
 
 def build_person(**ratings: float | None) -> Respondent:
-    """Later options are more popular."""
+    """Build a respondent with these ratings. Later options are more popular with the others."""
     options = [
         Statement(text=text, rating=rating, others=0.3 + place / 20)
         for place, (text, rating) in enumerate(ratings.items())

@@ -87,7 +87,7 @@ async def group_chat(world: TwinWorld) -> None:
 
 
 async def quotation(world: TwinWorld) -> None:
-    """Nora's own note holds a mail of Otto's, and something he said."""
+    """Upload a note of Nora's that quotes a mail of Otto's, and something he said."""
     quoted = "\n".join(f"> {sentence}" for sentence in SENTENCES)
     note = f'The tent is green.\n\nOtto said: "Hi. {ALL} Bye."\n\nOn Tue, 5 May 2026 at 10:12, Otto Reed wrote:\n'
     await world.upload("nora", "note.md", f"{note}{quoted}\n")

@@ -44,7 +44,7 @@ TELEGRAM = telegram(
 
 
 def discord(*groups: str) -> str:
-    """As newer versions write it: without quotes where HTML needs none."""
+    """Build a Discord HTML export as newer versions write it: without quotes where HTML needs none."""
     return (
         "<!DOCTYPE html><html lang=en><head><title>Lake People - general</title><meta charset=utf-8></head><body>"
         "<div class=preamble><div class=preamble__entries-container><div class=preamble__entry>Lake People</div>"

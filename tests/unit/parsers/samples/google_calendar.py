@@ -18,7 +18,7 @@ def item(number: str, start: str = "2026-06-04T20:00:00", end: str = "2026-06-04
 
 
 def body(*items: Any, whole: bool = True) -> bytes:
-    """What the poll stores."""
+    """Build the JSON that a poll of Google Calendar stores for these events."""
     response = {"kind": "calendar#events", "summary": "ana@club.example", "timeZone": ZONE, "items": list(items)}
     return json.dumps(response | {"parley": {"whole": whole, "calendar": "primary"}}).encode()
 

@@ -3,7 +3,7 @@
 
 
 def twice(text: str) -> str:
-    """As a member who is logged in gets each line: once to see, once for screen readers."""
+    """Write a line as a signed-in member gets it: once to see, once for screen readers."""
     return f'<span aria-hidden="true">{text}</span><span class="x9 hid">{text}</span>'
 
 
