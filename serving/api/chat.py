@@ -61,6 +61,7 @@ class ToolIn(Schema):
 
     @model_validator(mode="after")
     def _check_arguments(self) -> Self:
+        """Reject an unknown tool, or arguments that it does not take."""
         parse_call(self.name, self.arguments)
         return self
 
@@ -154,7 +155,10 @@ async def stream_message(services: Services, access: Access, uid: Uid, body: Cha
 
 
 async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
-    """Decide as whom the caller writes to `uid`'s twin. Each guest gets a separate session.
+    """Return as whom, and in which session, the caller writes to `uid`'s twin.
+
+    The twin's own person keeps the session that they name. Anybody else gets a separate one, and asks as themselves
+    if they are a member of each project through which they reach the twin, or else as a planner of those projects.
 
     Args:
         as_guest: A caller with the person's own rights asks as a planner of the person's projects. A program that
@@ -187,6 +191,10 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
 
     Args:
         replaces: The journal IDs of the events that an edited message retracts.
+
+    Raises:
+        RequestError: A person or the project is unknown (404), the twin's person is not a member of the project or
+            somebody else calls a tool (403), or the ID belongs to another message (409).
     """
     adapters = services.adapters
     uid = thread.twin
@@ -233,7 +241,7 @@ def _convert_tool(body: ChatIn) -> ButtonCall | None:
 
 
 async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services) -> None:
-    """Raise a 409 if the ID belongs to a message with another text or sender.
+    """Raise RequestError (409) if the session has a message with this ID but another text, sender or tool call.
 
     It is called before and after the write, because of two concurrent messages only the first is stored.
     """

@@ -27,7 +27,9 @@ _MAX_QUESTION_CHARS = 80
 
 
 async def write_reasons(answer: Answer, sender: str, services: Services, access: Access) -> str:
-    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
+    """Return text to append to an answer: for each room decision that it cites, the reasons that the caller may see.
+
+    The text is empty if the answer cites no such decision, or more than `_MAX_EXPLAINED` decisions.
 
     Args:
         sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.

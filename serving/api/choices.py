@@ -47,7 +47,7 @@ async def build_vote_events(
         proposal: The room's question, with the issues and their candidates.
         options: The complete answers on the ballot, each with one choice per issue. They map the option IDs in
             `submission.scores` to candidates.
-        expected: The twin's ratings.
+        expected: The twin's ratings, by issue name and candidate ID.
         why: The person's reason, stored with the first event only.
     """
     uid = submission.person
@@ -75,10 +75,10 @@ async def build_vote_events(
 
 
 async def build_answer_events(services: Services, answer: CandidateAnswer, proposal: RoomQuestion) -> list[NewEvent]:
-    """Build the events by which a twin remembers an answer about its person's limits.
+    """Build the events by which a twin remembers whether candidates are possible despite its person's limits.
 
-    One "no" to several things does not say which of them is impossible, so it holds only in its room. So does
-    letting the others go ahead, which does not make a thing safe.
+    There are none for a plan, or for an answer that holds only in its room. One "no" to several things does not say
+    which of them is impossible, and letting the others go ahead does not make a thing safe.
     """
     is_skipped = any(mark.is_rating for mark in answer.marks)
     if proposal.plan or is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
@@ -153,13 +153,16 @@ async def build_withdrawal_events(
 
 
 async def _list_choices(services: Services, uid: str, subject: str) -> list[StoredEvent[ChoiceMade]]:
-    """List the stored choices that a person has made on a subject, such as one issue of a room."""
+    """List a person's stored choices on one matter. For a vote, `subject` is the room's address, "#" and the issue."""
     found = await services.adapters.journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
     return [choice for choice in found if choice.event.decision.subject == subject]
 
 
 async def build_reversal_events(services: Services, history: RoomHistory, issues: Sequence[Issue]) -> list[NewEvent]:
-    """Retract what twins have learnt from votes on `issues` under the opposite goal, since those may be misread."""
+    """Build retractions of what twins have learnt from votes on those `issues` whose goal has changed.
+
+    A vote on what to take would be misread as one on what to give up, and the other way round.
+    """
     proposal = history.get_config().proposal
     before = {(issue.name, issue.goal) for issue in proposal.issues}
     room = room_address(proposal.room)
@@ -191,7 +194,11 @@ def _build_withdrawal(choice: NewEvent, services: Services) -> NewEvent:
 def _score_candidates(
     submission: Vote | CandidateAnswer, issue: Issue, options: Sequence[Option]
 ) -> dict[Candidate, float]:
-    """Score candidates by their own mark, else by their best option, else as passed over."""
+    """Return the scores that a vote or answer gives to an issue's candidates, omitting those on which it is silent.
+
+    A candidate gets the score of its own mark, or else of the best scored option that contains it. Failing both, it
+    gets `NOT_CHOSEN_SCORE` if the issue takes one candidate and another was chosen.
+    """
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
@@ -209,7 +216,10 @@ def _score_candidates(
 
 
 async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) -> dict[tuple[str, str], Rating]:
-    """Return the twin's ratings by (issue, candidate); none if it is unavailable, so voting still works."""
+    """Ask a person's twin to rate a question's candidates, and return the ratings by issue name and candidate ID.
+
+    The result is empty if the twin is unavailable or too slow, so that voting still works.
+    """
     listed = proposal.close(proposal.issues)
     try:
         ballot = await asyncio.wait_for(services.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
@@ -221,7 +231,7 @@ async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) 
 async def build_decision_events(
     services: Services, uid: str, decision: OwnChoice, own_words: str = ""
 ) -> list[NewEvent]:
-    """Build the event of a choice, and the retraction of earlier choices on the same subject.
+    """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
 
     The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
     The same choice again gives the same event. A changed mind is measured against what the twin expected at first.

@@ -186,7 +186,7 @@ class CompletionBuilder:
         return {"id": self.id, "created": self.created, "model": self.model}
 
     def _build_content(self, answer: ChatOut) -> str:
-        """Return the answer's text, followed by the note for guests where that applies.
+        """Return the answer's text, followed by any `guest_note` unless it answers the question from evidence.
 
         Chat programs show nothing but the text, so it also carries the notes.
         """
@@ -300,7 +300,10 @@ async def _stream_complete_answer(answer: ChatOut) -> AsyncGenerator[StreamEvent
 
 
 def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
-    """Convert the last user message. Raise a 400 if there is none, or a 422 if it is too long."""
+    """Convert the last user message to a twin's chat message, in a session derived from `chat_id` or the first message.
+
+    Raises RequestError if the conversation does not end with a user's text (400), or that is too long (422).
+    """
     turns = [message for message in body.messages if message.role in ("user", "assistant") and message.content]
     if not turns or turns[-1].role != "user" or not (text := strip_client_context(turns[-1].text)):
         raise RequestError("There is nothing to answer.", 400, 'End `messages` with text of the role "user".')
@@ -316,7 +319,8 @@ def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
 async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, services: Services) -> str:
     """Derive an ID for the last message, since the protocol has none.
 
-    A quick repeat is a retry and gets the same ID, unless the twin has learned something since.
+    Repeating the session's last message within `_RETRY_WINDOW` is a retry and gets the same ID, unless the twin has
+    learned something since.
     """
     journal = services.adapters.journal
     digest = digest_user_messages(body.messages)
@@ -399,7 +403,9 @@ def digest_history(messages: Sequence[CompletionMessage]) -> str:
 async def find_replaced_events(
     uid: str, session_id: str, messages: Sequence[CompletionMessage], services: Services
 ) -> list[str]:
-    """Return the IDs of the owner's earlier versions of the last message, and of the entries extracted from them.
+    """Return the IDs of the events that an edited last message retracts: its earlier versions and their entries.
+
+    The list is empty if it is no edit. A version that the twin carried out as a command stays.
 
     OpenAI's protocol has no message IDs, so an edit is the same history with another last message.
     The history must be one that the session has seen. Otherwise every message of a client that sends no history

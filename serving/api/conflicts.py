@@ -73,7 +73,10 @@ async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -
 
 
 async def check_room(room: ListedRoom, person: str, services: Services) -> RoomConflict | None:
-    """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
+    """Ask a person's twin whether a room's decision, or their own vote there, conflicts with their limits.
+
+    Returns None if there is no conflict. Raises VoteError if the twin is unavailable.
+    """
     adapters = services.adapters
     ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())

@@ -211,7 +211,10 @@ async def list_replacements(services: Services, person: str, files: Set[str]) ->
 
 
 def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) -> Iterator[FileReplacement]:
-    """Yield the replacements, made or possible, in which a `reviewed` file is the newer or the outdated one."""
+    """Yield the replacements, made, declined or possible, in which a reviewed file is the newer or the outdated one.
+
+    `reviewed` has the SHA-256 hashes of the files under review.
+    """
     for newer, earlier in history.answers:
         new = history.files.get(newer)
         old = history.files.get(earlier)
@@ -257,7 +260,10 @@ def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tup
 
 
 def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str], zone: ZoneInfo) -> list[str]:
-    """Describe what a replacement removes: a line for each entry, and one for all appointments of each title."""
+    """Describe the events of `earlier` with these journal `ids`, which replacing it with `newer` removes.
+
+    Each statement or text gets a line. Appointments with the same title share one, with any new time in `newer`.
+    """
     successors = {appointment.revision.item: appointment.busy for appointment in newer.appointments.values()}
     times: defaultdict[str, list[str]] = defaultdict(list)
     removed = [appointment for id, appointment in earlier.appointments.items() if id in ids]
@@ -366,7 +372,11 @@ def merge_notes(notes: Iterable[tuple[str, str]]) -> list[str]:
 
 
 def group_speakers(files: Iterable[_AuthoredFile]) -> list[SpeakerGroup]:
-    """Group the files with an open question by their speakers, and the others by the uploader's names in them."""
+    """Group files that a review can describe together, leaving out those without any words.
+
+    Files in which it is unclear who the uploader is come first, grouped by their speakers. The others are grouped by
+    the uploader's names in them.
+    """
     groups: defaultdict[object, list[_AuthoredFile]] = defaultdict(list)
     for file, authorship in files:
         if authorship.speakers or authorship.unattributed:
@@ -401,7 +411,10 @@ def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
 
 
 def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own_words: bool) -> str:
-    """Tell the uploader whose words were read in these files, or ask which speaker they are."""
+    """Write the text that tells the uploader whose words were read in these files, or asks which speaker they are.
+
+    `has_own_words` says whether anything in them was read as the uploader's.
+    """
     if authorship.needs_answer:
         question = _word_question(files[0], authorship.speakers)
         question += " Until you answer, your twin learns nothing about you from it."
@@ -454,7 +467,10 @@ def _list_file_entries(profile: Profile, files: Set[str]) -> list[ProfileEntry]:
 
 
 def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> ProfileDifference:
-    """Compare a profile without (`before`) and with (`after`) the entries of these files. A repetition counts once."""
+    """Return what the files with these SHA-256 hashes have added to a profile, and which entries they have ended.
+
+    `before` is the profile without their entries, and `after` the one with them. A repeated statement counts once.
+    """
     known = set(map(identify_claim, before.current))
     holding = set(map(identify_claim, after.current))
     stated = {identify_claim(entry): entry for entry in _list_file_entries(after, files) if not entry.is_ending}
@@ -482,6 +498,7 @@ def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
     """Put hard limits first, among them those on food and access, and then the latest."""
 
     def rank(entry: ProfileEntry) -> tuple[bool, bool, float]:
+        """Return a key that is greater for a hard limit, then for one on food or access, then for a later entry."""
         return entry.value.is_hard, isinstance(entry.value, Allergy | AccessNeed | Diet), entry.stated_at.timestamp()
 
     return sorted(entries, key=rank, reverse=True)
@@ -499,7 +516,10 @@ async def describe_authorship(services: Services, person: str, sha256: str) -> F
 
 
 async def _load_samples(services: Services, person: str, sha256: str, found: FileAuthors) -> dict[str, str]:
-    """Return the text of each `FileAuthor.sample`."""
+    """Return a sample of each author's words in a file, by the item ID in `FileAuthor.sample`.
+
+    If no author has such an item, the file's first chunk is returned under the key "".
+    """
     journal = services.adapters.journal
     stream = twin_address(person)
     if ids := [author.sample for author in found.authors if author.sample]:

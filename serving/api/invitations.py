@@ -235,7 +235,11 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
 
 
 async def load_invited_room(link: InvitationLink, person: str | None, services: Services) -> RoomHistory | None:
-    """Return a link's room, if it has one. Raises RequestError (409) if the person, or a newcomer, gets no seat."""
+    """Return the room to which a link invites, or None for a link to a project. A `person` of None is a newcomer.
+
+    Raises RequestError (409) if they have no seat and can get none, because the room is cancelled or full, or they were
+    removed or declined.
+    """
     if link.room is None:
         return None
 
@@ -252,7 +256,10 @@ async def load_invited_room(link: InvitationLink, person: str | None, services: 
 
 
 def find_link_base(settings: Settings, base_url: str) -> str:
-    """Return the server's address for a link that is shown to the caller. Never use it for e-mail."""
+    """Return the server's shared or public address if it has one, or else the request's `base_url`.
+
+    This is for links that are shown to the caller. Never use it for e-mail, since the caller controls `base_url`.
+    """
     return find_base_url(settings) if settings.share or settings.public_url else base_url
 
 

@@ -118,7 +118,11 @@ async def post_message(
 
 
 async def _correct_message(project: str, message: str, text: str, services: Services, access: Access) -> ProjectMessage:
-    """Withdraw a message, and post other words instead. Both happen, or neither, and only once."""
+    """Replace the caller's message with the ID `message` by a new one with this text, and return the new one.
+
+    The withdrawal and the posting happen together, and only once. Raises RequestError if the caller has no such message
+    (404), or it was withdrawn or corrected otherwise (409).
+    """
     stored = await _load_own_message(project, message, services, access)
     correction = MessageIn(text=text, person=stored.event.by, replies_to=stored.event.message.replies_to)
     events = await _write_message(project, correction, message, services, access, before=stored.version)
@@ -203,7 +207,10 @@ async def _write_message(
 
 
 async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:
-    """Return the context of a reply to message `id`: what that message answers or follows, and then itself."""
+    """Return the context of a reply to message `id`: what that message answers or follows, and then itself.
+
+    Raises RequestError if the project has no such message.
+    """
     answered = await store.find(id)
     if answered is None or str(answered.id) != id:
         raise build_reply_error()
@@ -277,7 +284,7 @@ async def _follow_messages(project: str, after: int, services: Services, access:
 
 
 async def _list_changed(events: Sequence[StoredEvent], store: MessageStore) -> dict[int, StoredMessage]:
-    """Return the message that each event concerns, if any, by the event's version."""
+    """Return the messages that these events post, withdraw or put to a vote, by the version of the event."""
     changed: dict[int, StoredMessage] = {}
     for stored in events:
         if has_event(stored, MessagePosted):

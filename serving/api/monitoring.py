@@ -159,7 +159,7 @@ async def probe_llm(services: Services) -> tuple[LlmState | None, BudgetStatus |
 
 
 async def _probe[T](request: Awaitable[T]) -> T | None:
-    """Return the result, or None on failure or timeout."""
+    """Await a request to a store. Return None if it raises ServerError or takes more than `_PROBE_TIMEOUT_S`."""
     try:
         async with asyncio.timeout(_PROBE_TIMEOUT_S):
             return await request
@@ -356,6 +356,7 @@ async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIter
 
 
 def _build_gauge(name: str, description: str, value: float) -> Metric:
+    """Build the gauge `parley_{name}`, with one sample."""
     return GaugeMetricFamily(f"parley_{name}", description, value)
 
 

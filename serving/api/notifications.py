@@ -132,9 +132,10 @@ async def list_notifications(
 async def _name_conflict(
     content: NotificationContent, person: str, room: ListedRoom, services: Services
 ) -> NotificationContent | None:
-    """Return a conflict's notification with the details that e-mail leaves out.
+    """Return a conflict's notification with a text that says what the conflict is, which e-mail leaves out.
 
-    If an erasure or the passing of time has ended the conflict, remove it and return None.
+    If an erasure or the passing of time has ended the conflict, remove it and return None. If the twin is unavailable,
+    return `content` unchanged.
     """
     try:
         conflict = await check_room(room, person, services)

@@ -57,7 +57,7 @@ class operation:
     limit: RateName | None = None
 
     def __call__[**P, R](self, function: ServiceFunction[P, R]) -> Operation[P, R]:
-        """Guard the function."""
+        """Wrap the function in an `Operation` that checks the rule and the rate limit before each call."""
         return Operation(function, self.rule, self.limit)
 
 

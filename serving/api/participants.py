@@ -108,6 +108,8 @@ async def take_seat(
 ) -> JoinOut:
     """Seat the holder of a room's link together with their vote, or keep both for the organiser's approval.
 
+    Approval is needed if the link requires it, or if the room has its expected size.
+
     Raises:
         RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
@@ -171,7 +173,8 @@ async def _join_and_vote(
 ) -> bool:
     """Seat a person and cast their vote in one transaction, and return whether the room has the vote.
 
-    If the room no longer takes votes, only the twin learns it.
+    If the room no longer takes votes, only the twin learns it. Raises SeatsTaken if the room has its expected size,
+    unless the organiser has given the seat (`is_approved`).
     """
     cast: list[NewEvent] = []
     learned: list[NewEvent] = []
@@ -197,7 +200,11 @@ async def _join_and_vote(
 
 
 async def vacate_seat(departure: Left | Removed, history: RoomHistory, services: Services) -> None:
-    """End whatever part a person has in a room. An open room that cannot do without them is cancelled."""
+    """Submit a person's leaving or removal to a room, or cancel the room if it has not closed and needs them.
+
+    For somebody who was removed earlier, this can still end their vetoes. It does nothing for anybody else without a
+    seat, or in a cancelled room.
+    """
     config = history.get_config()
     has_seat = departure.person in config.proposal.participants
     ends_vetoes = departure.person in config.removed and (isinstance(departure, Left) or departure.discards_vetoes)
@@ -210,7 +217,7 @@ async def vacate_seat(departure: Left | Removed, history: RoomHistory, services:
 
 
 def _is_needed(person: str, history: RoomHistory) -> bool:
-    """Return whether a room cannot go on without this person.
+    """Return whether a room would lack voters without this person, or keep only one, whose views it would reveal.
 
     A room that is back to the people it opened with goes on, or any guest could cancel it by coming and going.
     """
@@ -324,7 +331,7 @@ async def accept_ballot(
 
 
 async def fill_ballot(history: RoomHistory, person: str | None, services: Services) -> list[BallotSection]:
-    """Return a person's ballot, or a blank one for None."""
+    """Return a room's ballot with a person's own answers and their twin's suggestions, or blank if `person` is None."""
     form = build_ballot_form(history, person or "")
     if not person:
         return form.list_sections((), {})
@@ -335,7 +342,7 @@ async def fill_ballot(history: RoomHistory, person: str | None, services: Servic
 
 
 def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
-    """Return the mediator's proposal with a person's answer, if one is on the ballot."""
+    """Return the mediator's proposal with any answer of the person's, or None if no proposal is on the ballot."""
     paper = build_ballot_paper(history)
     option = paper.mediated
     if option is None:

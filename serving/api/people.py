@@ -143,10 +143,11 @@ async def leave_project(services: Services, access: Access, id: Uid, uid: Uid, d
 
 
 async def remove_from_project(project: str, removal: Removed, services: Services) -> None:
-    """Remove a member, guest or invitee, and close their way back in. Raises RequestError (404).
+    """Remove a member, guest or invitee from a project and its rooms. Raises RequestError (404).
 
-    If the removal discards their vetoes, it also cancels the rooms that they opened, and signs out the accounts that
-    only their links gave a place.
+    To keep a member or guest from coming back, this revokes the project's links, and makes those to its rooms need
+    approval. If the removal discards their vetoes, it also cancels the rooms that they opened, and signs out the
+    accounts that only their links gave a place.
     """
     members = (await services.adapters.registry.get_project(project)).members
     is_guest = removal.person in await services.memberships.list_guests(project)

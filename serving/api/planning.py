@@ -137,6 +137,7 @@ class PlanIn(Schema):
 
     @model_validator(mode="after")
     def _require_content(self) -> Self:
+        """Reject a plan that has neither text nor items."""
         if not (self.text.strip() or self.items):
             raise ValueError("give the plan's `text`, or its `items`")
         return self
@@ -190,6 +191,7 @@ async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn
         await require_member(services, person, id)
 
     async def ask(uid: str) -> TwinAnswer:
+        """Put the question to this person's twin, on behalf of the caller."""
         return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
 
     answers = await ask_each(people, ask, TwinAnswer, services)
@@ -199,12 +201,16 @@ async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn
 async def ask_each[R: (MemberBrief, TwinAnswer)](
     uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], services: Services
 ) -> list[R]:
-    """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
+    """Call `ask` concurrently for each person's UID, and return the replies, each under a distinct display name.
+
+    A twin that cannot answer gets an empty reply of this `kind`, marked as unavailable.
+    """
     people = await services.adapters.registry.list_people(list(uids))
     names = distinguish_names({person.uid: name_or_default(person.name, person.uid) for person in people})
     slots = asyncio.Semaphore(CONCURRENT_TWINS)
 
     async def ask_one(uid: str) -> R:
+        """Return one twin's reply under its person's name, or an empty one if the twin cannot answer."""
         try:
             async with slots:
                 return (await ask(uid)).replace(name=names[uid])
@@ -215,7 +221,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
 
 
 async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
-    """Return the standing decisions for a brief, oldest first, and how many less relevant ones were left out.
+    """Return up to `_MAX_DECISIONS` standing decisions, oldest first, and how many were left out as further off topic.
 
     If the search among them fails, the result is ([], None).
     """
@@ -249,7 +255,10 @@ async def submit_plan(
 
 
 async def _configure_review(body: PlanIn, services: Services, room: str) -> RoomConfig:
-    """Build the configuration of the room that reviews a submitted plan."""
+    """Build the configuration of the room, with the ID `room`, that reviews a submitted plan.
+
+    Its participants default to the members who took part in the previous version, or else to all members.
+    """
     members = (await services.adapters.registry.get_project(body.project)).members
     previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
     people = body.participants or [uid for uid in members if previous is None or uid in previous.participants]
@@ -377,7 +386,7 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
 
 
 def _word_members(brief: BriefFacts) -> list[ReportItem]:
-    """List each member's limits, and those of their other words that no point has quoted."""
+    """List each member's hard limits, their words that no agreement or difference quotes, and why any are missing."""
     sides = [side for point in (*brief.agreements, *brief.differences) for side in point.sides]
     quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
 

@@ -119,7 +119,7 @@ def describe_certainty(rating: BaseRating) -> str:
 
 
 def summarise_advice(record: RecommendationRecord) -> str:
-    """Say, as the twin, what it recommends or why it recommends nothing, and what it lacks."""
+    """Say in the twin's voice what it recommends or why it recommends nothing, and what information it lacks."""
     lacking = "; ".join(record.request.suggested.lacking)
     return f"{_state_result(record)} What I lack: {lacking}." if lacking else _state_result(record)
 
@@ -255,7 +255,7 @@ def _describe_entries(profile: Profile) -> dict[str, str]:
 
 
 def _collect_evidence(rating: Rating) -> set[str]:
-    """Return the IDs of all that a rating rests on: its evidence, obstacles and joint limits."""
+    """Return the IDs of the evidence behind a rating, and of the limits that stand or may stand in its way."""
     return {*rating.evidence, *rating.obstacles, *rating.joint_limits}
 
 
@@ -281,10 +281,14 @@ def _present_rating(
 def _summarise_room(
     events: Sequence[StoredEvent[Disclosed]], descriptions: dict[str, str], question: str | None
 ) -> LoggedDisclosure:
-    """Merge what a twin disclosed in one room into one item of its disclosure log."""
+    """Merge what a twin disclosed in one room into one item of its disclosure log.
+
+    `descriptions` has the entries in words, by ID. `question` is the room's, or None if there is no such room.
+    """
     records = [stored.event.record for stored in events]
 
     def describe(ids: Iterable[str]) -> list[str]:
+        """Return the sorted, distinct descriptions of these entries, with a placeholder for unknown IDs."""
         return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
 
     return LoggedDisclosure(
@@ -300,7 +304,7 @@ def _summarise_room(
 
 
 async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
-    """Return the notices that a room's winner overruled a person's veto, or may break a limit that they left unused."""
+    """Return notices that a room's decision overruled a person's veto, or may break a limit that they switched off."""
     closing = room.closings[-1]
     proposal = closing.proposal
     winner = closing.winner

@@ -82,7 +82,7 @@ class ProfileEntryOut(Schema):
 
 
 def find_routines(profile: Profile, now: datetime) -> Iterator[ProfileEntryOut]:
-    """Yield a read-only entry for each weekly appointment with the same title, weekday and time.
+    """Yield a read-only entry for each appointment that recurs weekly with the same title, weekday and time.
 
     A routine whose last occurrence ended before `now` is marked as superseded.
     """
@@ -136,7 +136,7 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
 
 
 def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
-    """List the statements, then the choices, including superseded ones."""
+    """List a profile's entries and then its person's own choices in their API form, including superseded ones."""
     mentions = Counter(map(identify_claim, profile.entries))
     statements = [
         present_entry(entry, profile, mentions[identify_claim(entry)], entry.id in profile.corrected)
@@ -147,13 +147,16 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
 
 
 def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
-    """List the words that exactly this audience may hear in some project, newest first."""
+    """List the IDs and wordings of the standing entries with exactly this audience, newest first.
+
+    Entries that their person said not to use are left out.
+    """
     standing = [entry for entry in reversed(list_standing(profile)) if entry.audience == audience and not entry.unused]
     return [Source(id=entry.id, text=entry.wording) for entry in standing]
 
 
 def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEntryOut:
-    """Show a person's own choice as a profile entry."""
+    """Show a person's own choice as a profile entry. It is `confirmed` if they have confirmed or corrected it."""
     return ProfileEntryOut(
         id=id,
         description=decision.description,

@@ -136,6 +136,7 @@ class SummaryIn(Schema):
 
     @model_validator(mode="after")
     def _require_one_action(self) -> Self:
+        """Require either a confirmation or an edit (`remove`, `add`), but not both."""
         if bool(self.confirm) == bool(self.remove or self.add):
             raise ValueError("give either `confirm`, or `remove`, `add` or both")
         return self
@@ -187,6 +188,7 @@ class RatingIn(Schema):
 
     @model_validator(mode="after")
     def _require_any(self) -> Self:
+        """Reject a request that has no rating, change of style or rewrite."""
         if not (self.content or self.voice or self.style_change or self.rewrite):
             raise ValueError("give content, voice, style_change or rewrite")
         return self
@@ -229,18 +231,21 @@ class EntryIn(Schema):
 
     @model_validator(mode="after")
     def _check_wording(self) -> Self:
+        """Reject a `wording` that comes without an `audience`."""
         if self.wording and self.audience is None:
             raise ValueError("choose the `audience` that may hear this `wording`")
         return self
 
     @model_validator(mode="after")
     def _check_reason(self) -> Self:
+        """Reject a `reason` for anything but a preference or an opinion."""
         if self.reason and not isinstance(self.value, Leaning):
             raise ValueError("only a preference or an opinion has a `reason`: leave it out")
         return self
 
     @model_validator(mode="after")
     def _check_dates(self) -> Self:
+        """Reject dates outside `_YEARS`, and a `valid_until` that is not after `valid_from`."""
         intervals = (*self.value.intervals, *self.value.exceptions) if isinstance(self.value, Availability) else ()
         times = [self.valid_from, self.valid_until]
         for interval in intervals:
@@ -283,9 +288,10 @@ class EntriesOut(Schema):
 
 
 async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
-    """Return faithfulness by UID, for `person` or for everybody with a choice, rating or self-test.
+    """Return how well each twin predicts its person's choices, and how its answers were rated, by UID.
 
-    It is measured once after each change to those, and stored.
+    Without `person`, this covers everybody with a choice, rating or self-test. A twin is measured once after each
+    change to those, and the result is stored.
     """
     twins = {person: measure_faithfulness((), (), None)} if person else {}
     for uid, revision, stored, likeness in await postgres.fetch_all("faithfulness", person=person):

@@ -109,6 +109,7 @@ class ContextIn(Schema):
 
     @model_validator(mode="after")
     def _check_content(self) -> Self:
+        """Require text or a value. A value must have no NUL, and at most 500 characters of text beside it."""
         if not (self.text or self.value):
             raise ValueError("give text or value")
         if self.value and len(self.text or "") > 500:
@@ -301,9 +302,14 @@ async def _identify_editor(project: str, access: Access) -> _Editor:
 async def _store_entry(
     project: str, note: NoteAdded, supersedes: str | None, editor: _Editor, services: Services
 ) -> str:
-    """Commit a note with the recounts, and return its ID or that of the entry which says the same already.
+    """Add a note to a project's context, and return its ID or that of the entry which says the same already.
 
-    The project's stream is locked from reading the entries to the commit, so concurrent changes take turns.
+    It replaces the entry with the ID `supersedes`, and any with the same key from `_derive_slot`. Unless it is the
+    project's description, the open rooms count again. The project's stream is locked from reading the entries to the
+    commit, so concurrent changes take turns.
+
+    Raises:
+        RequestError: `supersedes` is no current entry (409), or the editor may not replace somebody else's (403).
     """
     stream = project_address(project)
     transaction = new_transaction()

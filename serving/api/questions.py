@@ -107,6 +107,7 @@ async def _ask_in_rooms(
     requested = await services.adapters.journal.find_rooms("rooms_with_request", streams=streams)
 
     async def ask(room: ListedRoom) -> list[Question]:
+        """List a room's questions for the person: on a conflict, the count and their position, and as organiser."""
         questions = []
         try:
             if room.stream in conflicts and (conflict := await check_room(room, person, services)):
@@ -131,7 +132,11 @@ def _place(question: Question, room: ListedRoom) -> Question:
 
 
 async def _add_quotes(question: Question, room: ListedRoom, services: Services) -> Question:
-    """Add the person's own words to a question of the count. The room never holds them."""
+    """Return a count's question as its person sees it: marked with its room, and quoting the entries behind it.
+
+    The room never holds these quotes. A card also says who will see the vote, and a question about old limits what the
+    answer does to them.
+    """
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
     evidence = await load_evidence(services.adapters, question.person, sorted(ids)) if ids else []
     quotes = " and ".join(dict.fromkeys(f"“{shorten(cited.quote, 200, placeholder='…')}”" for cited in evidence))
@@ -173,6 +178,7 @@ def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> It
     """
 
     def ask(kind: QuestionKind, key: str, text: str, *answers: str) -> Question:
+        """Build a question of this room for its organiser. `key` tells it from others of its kind."""
         return _place(Question(id=f"{kind}:{key}", person=person, kind=kind, text=text, answers=answers), room)
 
     for uid, name in waiting.items():
@@ -189,6 +195,7 @@ async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Q
     """Yield the questions on recent uploads: which speaker the person is, and whether a file replaces another."""
 
     def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
+        """Build a question about the person's files. `key` tells it from others of its kind."""
         return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
 
     doubtful = await services.adapters.documents.list_doubtful_files(person, _RECENT_UPLOADS)

@@ -65,6 +65,7 @@ class RecommendationIn(Schema):
 
     @model_validator(mode="after")
     def _require_options_to_drop(self) -> Self:
+        """Reject the goal `give_up` without any options."""
         if self.goal == "give_up" and not any(map(str.strip, self.options or ())):
             raise ValueError("list the options that could be dropped")
         return self
@@ -114,6 +115,7 @@ class ChoiceIn(Schema):
 
     @model_validator(mode="after")
     def _require_exactly_one(self) -> Self:
+        """Require exactly one of `option`, `words` and `ratings`."""
         if sum(map(bool, [(self.option or "").strip(), (self.words or "").strip(), self.ratings])) != 1:
             raise ValueError("give exactly one of option, words and ratings")
         return self
@@ -188,7 +190,10 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
 async def _save_choice(
     decision: OwnChoice, own_words: str, record: RecommendationRecord, uid: str, services: Services
 ) -> ChoiceOut:
-    """Store a person's choice for their twin to learn from, and report whether it matched the recommendation."""
+    """Store a person's choice for their twin to learn from, and report whether it matched the recommendation.
+
+    `own_words` is their own description of the choice, if any, from which the twin extracts entries.
+    """
     events = await build_decision_events(services, uid, decision, own_words)
     await services.adapters.journal.append(events, new_transaction())
 
@@ -199,7 +204,10 @@ async def _save_choice(
 
 
 async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:
-    """Add the options' times, prices and attributes. Their labels stay as they were given."""
+    """Return the request with candidates that have the times, prices and attributes parsed from its options.
+
+    Their labels stay as they were given. The goal is parsed too, unless the request has one.
+    """
     if not (given := build_candidates(request.options or ())):
         return request
 
@@ -220,7 +228,7 @@ async def _parse_options(request: RecommendationRequest, timezone: str, services
 async def _add_suggestions(
     request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
 ) -> RecommendationRequest:
-    """Have the twin propose options. Offline, a shortlist supplies them."""
+    """Return the request with options that the twin proposes. Without an LLM, a shortlist takes precedence."""
     twin = services.twin(person.uid)
     if not request.is_offline:
         request = await _add_members(request, person, services)
@@ -253,7 +261,10 @@ def _build_named_proposal(request: RecommendationRequest, person: Person) -> Roo
 
 
 async def _add_members(request: RecommendationRequest, person: Person, services: Services) -> RecommendationRequest:
-    """Add who else is in the project, and what a brief would tell of them."""
+    """Return the request with its project's other members, and notes on what they let the group hear.
+
+    This asks each of their twins for a brief. A request without a project is unchanged.
+    """
     if request.project is None:
         return request
 
@@ -275,7 +286,10 @@ async def _add_members(request: RecommendationRequest, person: Person, services:
 async def _add_project_context(
     request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
 ) -> RecommendationRequest:
-    """Add what the project's context means for each option."""
+    """Return the request with the rules that its project's context and earlier decisions set for its options.
+
+    It is unchanged without a project, sources or options. Raises LlmError if the LLM cannot read the context.
+    """
     if not (request.project and sources and (request.options or request.suggested.candidates)):
         return request
 
@@ -296,7 +310,10 @@ async def _add_project_context(
 
 
 async def _describe_project(project: str, services: Services, access: Access) -> list[ContextCitation]:
-    """Return the latest decisions with their open points, and then the description. They rule nothing out."""
+    """Quote a project's latest decisions with their open points, and then its description.
+
+    These are background for a recommendation, and rule nothing out.
+    """
     notes = []
     with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
         for decision in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
@@ -365,11 +382,12 @@ def _join_reasons(reasons: Sequence[str]) -> str:
 
 
 def _cite_context(cited: ContextCitation) -> Evidence:
+    """Convert a quote from a project's context to evidence."""
     return Evidence(id=cited.source, source="context", quote=cited.quote, whose="record", source_file=cited.source_file)
 
 
 def _find_label(text: str, labels: Sequence[str]) -> str | None:
-    """Find the label that equals the text, or else the only one that has all of its words."""
+    """Return the label that equals the text but for case, or else the only one with all of its words, or else None."""
     for label in labels:
         if label.casefold() == text[:300].casefold():
             return label
@@ -380,7 +398,10 @@ def _find_label(text: str, labels: Sequence[str]) -> str | None:
 
 
 async def _load_record(id: str, services: Services) -> tuple[str, RecommendationRecord]:
-    """Return the owner's UID and the stored recommendation, or raise a 404."""
+    """Return the UID of the person for whom a recommendation was made, and the stored recommendation.
+
+    Raises RequestError (404) if there is none, or if their twin has forgotten anything since.
+    """
     if (stored := await services.feedback.find_recommendation(id)) is None:
         raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
     uid = parse_owner(stored.stream)

@@ -32,7 +32,7 @@ _MAX_CONTEXT_NOTES = 50
 async def configure_room(room: str, request: RoomRequest, services: Services) -> RoomConfig:
     """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 422).
 
-    If the question is about a whole proposal, the room reviews that.
+    `room` is the room's ID. If the question submits, revises or asks about a plan, the room reviews that plan.
     """
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
@@ -58,7 +58,7 @@ async def configure_plan(
 
     Args:
         room: The room's ID.
-        previous: The proposal of the plan that this one revises, if any.
+        previous: The question of the room that reviewed the plan's previous version, if this is a revision.
     """
     environment = await _load_environment(room, request, services)
     parsed = await parse_plan(plan, make_parse_request(request, environment), services.adapters.model, previous)
@@ -71,7 +71,7 @@ async def configure_plan(
 
 
 async def load_plan_proposal(room: str, project: str, services: Services) -> RoomQuestion:
-    """Return the proposal of one of the project's plans. Raises RequestError (404)."""
+    """Return this room's question. Raises RequestError (404) unless the room reviews a plan of the project."""
     proposal = await _find_plan(room_address(room), services)
     if proposal is None or proposal.project != project:
         raise RequestError(f"{project} has no plan {room!r}.", 404, "Give the `room_id` that POST /plans returned.")
@@ -79,7 +79,10 @@ async def load_plan_proposal(room: str, project: str, services: Services) -> Roo
 
 
 def require_group(request: RoomRequest) -> RoomRequest:
-    """Return the request. Raises RequestError (422) for one participant, whose preferences it would only reveal."""
+    """Return the request unchanged, or raise RequestError (422) if it has fewer than two participants.
+
+    A room of one would only reveal that person's preferences.
+    """
     if len(request.participants) < 2:
         raise RequestError(
             "A room needs at least two people.",
@@ -130,7 +133,10 @@ async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironme
 async def _configure_proposal(
     request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion, services: Services
 ) -> RoomConfig:
-    """Configure the review of a plan that a question submits, revises or asks for feedback on."""
+    """Configure the review of a plan that a question submits, revises or asks for feedback on.
+
+    A revision or feedback refers to the project's latest plan. Feedback without one raises RequestError (400).
+    """
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, services)
     if parsed.intent != "feedback":
         title = parsed.title or (previous.issues[0].name if previous else "The proposal")
@@ -144,13 +150,15 @@ async def _configure_proposal(
 def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
     """Build the configuration of a poll that reviews a plan.
 
-    There is no debate, because it is the planner who amends a plan.
+    There is no debate, because it is the planner who amends a plan. Raises RequestError (422) for a single
+    participant, unless the room waits for people.
     """
     request = request if request.asks_to_wait else require_group(request)
     return build_room_config(request.replace(mode="poll", issues=()), environment, parsed)
 
 
 async def _find_latest_plan(project: str, services: Services) -> RoomQuestion | None:
+    """Return the question of the project's latest room that reviews a plan, or None if there is none."""
     streams = await services.adapters.journal.find_rooms("latest_plan_room", project=project)
     return await _find_plan(streams[0], services) if streams else None
 
@@ -163,7 +171,7 @@ async def _find_plan(stream: str, services: Services) -> RoomQuestion | None:
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:
-    """Load what a new room needs to know of its project, its people and the server.
+    """Load what a new room needs: people's names, their commonest time zone, the project's notes and time limits.
 
     Raises:
         RequestError: A participant is unknown (404), or is neither a member nor a guest (422).

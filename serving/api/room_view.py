@@ -152,7 +152,9 @@ class RoomState(Schema):
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
-    """Return who reads a room. Only the owner of a server without sign-in may read it as another `person`.
+    """Return the caller as a room's reader: who they are, whether they opened it or have a seat, and if as a guest.
+
+    Only the owner of a server without sign-in may read it as another `person`.
 
     Raises:
         RequestError: 403 if somebody else names a person who they are not.
@@ -180,7 +182,7 @@ class RoomView:
 
     @cached_property
     def shown(self) -> Visibility:
-        """What the reader may see."""
+        """The filter that decides which of the room's options, messages, votes and results the reader sees."""
         return Visibility(self.history, self.reader)
 
     def rewind_to(self, version: int) -> "RoomView":
@@ -198,11 +200,11 @@ class RoomView:
         return past
 
     def build_record(self) -> DecisionRecord:
-        """Return the decision record."""
+        """Return the room's result in words, with the reasons that the reader may see."""
         return build_record(self.history, self.reader)
 
     def build_state(self) -> RoomState:
-        """Return the room as it stands, with its last result."""
+        """Return the room in its API form, with its last result, as far as the reader may see it."""
         history = self.history
         shown = self.shown
         record = self.build_record()
@@ -254,12 +256,12 @@ class RoomView:
         )
 
     def label_options(self) -> dict[str, str]:
-        """Return the labels of the options that the reader sees, by ID. They name the task that a person takes."""
+        """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
         issues = self.history.get_config(self.shown.round).proposal.issues
         return {option.id: format_option(option, issues) for option in self.shown.options}
 
     def list_observable(self) -> list[tuple[str, StoredEvent]]:
-        """Return the events of which readers may know, each under its name in the stream.
+        """Return the posted messages and the events that pass `_is_observable`, as (name in the event stream, event).
 
         The stream numbers these, because gaps between journal versions would give away the others.
         """
@@ -299,7 +301,9 @@ class RoomView:
     def _is_observable(self, stored: StoredEvent) -> bool:
         """Return whether readers may know that this event happened.
 
-        Of ballots, drafts, checks and private input, readers notice only that the room counts again.
+        They may know of the opening, submissions, rounds, passes, actions and the closing and, unless the poll is
+        secret, of interim results and failures. Of ballots, drafts, checks and private submissions, such as answers
+        and profile changes, they notice only that the room counts again.
         """
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
@@ -322,7 +326,7 @@ class RoomView:
         return {message.id: message for message in self.shown.list_messages()}
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
-        """Yield the outcome of each finished count that is not withheld, oldest first."""
+        """Yield the outcome of each finished count, oldest first, except for those that a secret poll withholds."""
         issues = self.history.get_config(self.shown.round).proposal.issues
         for record in self.history.rounds:
             if record.result_event is None or self.history.is_withheld(record):
@@ -339,7 +343,7 @@ class RoomView:
 
 
 def list_actions(events: Sequence[StoredEvent]) -> list[ActionOut]:
-    """List the actions that these events record."""
+    """List what these events record as done or promised about a room's decision."""
     return [
         ActionOut(status=stored.event.status, note=stored.event.note, person=stored.event.person, at=stored.occurred_at)
         for stored in select(events, ActionRecorded)

@@ -153,6 +153,7 @@ class PreviewIn(_QuestionFields):
 
     @model_validator(mode="after")
     def _check_without_project(self) -> Self:
+        """Without a project, require one participant, and reject all other fields but the question and its issues."""
         others = self.model_fields_set - {"project", "question", "issues", "participants"}
         if self.project is None and (others or len(self.participants) != 1):
             raise ValueError("without a project, give only the question, its issues and one participant")
@@ -195,7 +196,11 @@ class RoomSummary(Schema):
 
 
 async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> bool:
-    """Return whether the room is closed and the caller may reopen it without having a hard conflict."""
+    """Return whether the room is closed, and the caller's role alone lets them reopen it.
+
+    Its organiser always may. A member with a seat may if the twins closed it without waiting for people, and the
+    decided time has not begun.
+    """
     if history.status != "closed":
         return False
 
@@ -209,7 +214,11 @@ async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> boo
 
 
 async def require_may_reopen(history: RoomHistory, access: Access, services: Services) -> None:
-    """Raise RequestError (403) if the room is closed and the caller may not reopen it."""
+    """Raise RequestError (403) if the room is closed and the caller may not reopen it.
+
+    They may if `may_reopen` says so, if their twin finds that the decision breaks a hard limit or, until the decided
+    time begins, if they have yet to answer whether an option is possible for them.
+    """
     person = access.caller.person or ""
     now = services.adapters.clock.now()
     if history.status != "closed" or await may_reopen(history, access, now):
@@ -260,9 +269,10 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
 async def _configure(
     body: RoomIn | PreviewIn, guests: Collection[str], services: Services, access: Access, room: str
 ) -> RoomConfig:
-    """Build the configuration of the room that a request asks for, with its participants filled in.
+    """Build the configuration of the room that a request asks for, under the ID `room`.
 
-    A room of one would only reveal that person's preferences, so only they can open it, to wait for the others.
+    Its participants default to all members or, with `follows`, to the members and `guests` of that room. A room of one
+    would only reveal that person's preferences, so only they can open it, to wait for the others.
     """
     fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
@@ -282,7 +292,10 @@ async def _configure(
 async def _configure_new(
     body: RoomIn, guests: Collection[str], services: Services, access: Access, room: str
 ) -> RoomConfig:
-    """Build the configuration of a room to open, linked to the project's message that it puts to a vote, if any."""
+    """Build the configuration of a room to open, linked to the project's message that it puts to a vote, if any.
+
+    Raises RequestError (404) if the project has no such message.
+    """
     if body.from_message is None:
         return await _configure(body, guests, services, access, room)
     message = await MessageStore(services.adapters.postgres, body.project).find(body.from_message)
@@ -293,7 +306,10 @@ async def _configure_new(
 
 
 async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> RoomQuestion:
-    """Return the question of the `room` that a request follows. Raises RequestError (404, 422)."""
+    """Return the question of the earlier `room` whose people a request asks again.
+
+    Raises RequestError if it is missing (404), or if the request names another project or any participants (422).
+    """
     asked = (await load_history(room, services)).get_config().proposal
     if asked.project != body.project:
         raise RequestError("That room belongs to another project.", 422, f"Give the project {asked.project!r}.")
@@ -322,7 +338,7 @@ async def create_room(
     key: str | None,
     guests: Mapping[str, str] | None = None,
 ) -> RoomConfig:
-    """Journal and start a room, once per idempotency key and body.
+    """Store and start a room, once per idempotency key and body, and return its configuration.
 
     Args:
         body: The request's body. With `key` and the caller, it determines the room's ID.
@@ -478,7 +494,7 @@ async def load_room(
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:
-    """Return a room as one of its participants may see it. Raises RequestError (404)."""
+    """Return a room as this person may see it. Raises RequestError (404) if it is missing, or they have no seat."""
     view = RoomView(await load_room_events(id, services), Reader(person, insider=True))
     if person not in view.history.get_config().proposal.participants:
         raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
@@ -491,7 +507,7 @@ async def load_history(id: str, services: Services) -> RoomHistory:
 
 
 async def load_room_events(id: str, services: Services, *, with_past: bool = False) -> list[StoredEvent]:
-    """Return the events of `Journal.read_room` or, `with_past`, all of them. Raises RequestError (404)."""
+    """Return a room's events, or raise RequestError (404). Superseded counts are complete only `with_past`."""
     journal = services.adapters.journal
     address = room_address(id)
     events = await (read_stream(journal, address) if with_past else journal.read_room(address))

@@ -258,6 +258,7 @@ def _make_person(name: str, timezone: str) -> Person:
     """Build a new person, whose UID is made of their name and a random suffix.
 
     The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited.
+    Raises RequestError (422) if the name or the time zone is invalid.
     """
     ascii_name = normalize("NFKD", name).encode("ascii", "ignore").decode()
     words = re.findall("[a-z0-9]+", ascii_name.lower())

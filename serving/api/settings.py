@@ -38,6 +38,7 @@ class LlmIn(Schema):
     @field_validator("base_url")
     @classmethod
     def _reject_credentials(cls, url: HttpUrl | None) -> HttpUrl | None:
+        """Reject a URL with a login, a query or a fragment, any of which may hold a secret."""
         if url and (url.username or url.password or url.query or url.fragment):
             raise ValueError("use an address without a login, a query or a fragment")
         return url
@@ -132,7 +133,7 @@ async def run_llm_checks(services: Services, access: Access, body: LlmChecksIn) 
 
 
 def require_llm(settings: Settings) -> None:
-    """Raise RequestError (409) in offline mode."""
+    """Raise RequestError (409) if no LLM is connected."""
     if not settings.has_model:
         raise RequestError("No LLM is connected.", 409, "The operator can connect one in the settings.")
 

@@ -192,7 +192,7 @@ async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
 
 
 async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | None:
-    """Estimate what it costs to have the LLM read a person's offline imports, or return None without an LLM.
+    """Estimate the cost of having the LLM read what a person imported without one. Return None if none is connected.
 
     This sends nothing to the LLM.
     """

@@ -166,12 +166,13 @@ class _ReceivedFiles:
     """Unpacks uploads, one file in memory at a time. `skipped` is complete once `parts` has ended."""
 
     def __init__(self, files: Sequence[NamedFile], limit: int) -> None:
+        """Keep the files to unpack. `limit` is the largest size of an unpacked file, in bytes."""
         self._files = files
         self._limit = limit
         self.skipped: list[str] = []
 
     async def parts(self) -> AsyncGenerator[UnpackedFile]:
-        """Yield every part. If all were rejected, raise the first error at the end."""
+        """Yield each file or zip member, even if it is rejected. If all are, raise the first error at the end."""
         from ingestion.unpacking import Unpacker  # A replica starts without importing the parsers.
 
         errors: list[RejectedInputError] = []
@@ -257,7 +258,7 @@ async def _present_upload(services: Services, status: StoredUpload) -> UploadSta
 
 
 def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
-    """Return a `share` of the tokens for reading these files together, without thinking and retries."""
+    """Estimate the LLM tokens for reading these files together, times `share`. Thinking and retries are not counted."""
     chars = sum(file.chars for file in files)
     batches = (file.chars / (MAX_HISTORY_BATCH_CHARS if file.is_bulk else MAX_BATCH_CHARS) for file in files)
     requests = math.ceil(sum(batches))

@@ -59,7 +59,8 @@ async def add_webhook(services: Services, access: Access, id: Uid, body: Webhook
 async def _validate_url(url: str, allowed: str) -> str:
     """Return a normalised URL, or raise RequestError (422) if it is invalid, or private and not in `allowed`.
 
-    A name that does not resolve passes, because each delivery checks again.
+    `allowed` lists the private networks that the operator permits. A name that does not resolve passes, because each
+    delivery checks again.
     """
     if (address := WebAddress.parse(url)) is None:
         raise RequestError("The URL is invalid.", 422, "Give it as https://host/path, without user and password.")

@@ -33,12 +33,14 @@ class AccessRule:
 
     def __and__(self, other: "AccessRule") -> "AccessRule":
         async def both(access: Access, arguments: Arguments) -> bool:
+            """Return whether both rules allow the call. The second is checked only if the first does."""
             return await self.allows(access, arguments) and await other.allows(access, arguments)
 
         return AccessRule(f"{self.description}, and {other.description}", both)
 
     def __or__(self, other: "AccessRule") -> "AccessRule":
         async def either(access: Access, arguments: Arguments) -> bool:
+            """Return whether either rule allows the call. The second is checked only if the first does not."""
             return await self.allows(access, arguments) or await other.allows(access, arguments)
 
         return AccessRule(f"{self.description}, or {other.description}", either)
@@ -65,12 +67,14 @@ class Access:
         return self.caller.person or f"planner:{identify_caller(self.caller)}"
 
     async def admit_request(self) -> None:
-        """Count one request or WebSocket frame of a caller who is signed in. Raises RequestError (401, 429)."""
+        """Check the caller's sign-in, and count one request or WebSocket frame. Raises RequestError (401, 429)."""
         await self._require_signed_in()
         await self.spend("requests")
 
     async def require(self, rule: AccessRule, /, **arguments: object) -> None:
-        """Check a rule. Nothing is cached, so a removal takes effect on every replica at once.
+        """Check that the caller is signed in, and that `rule` allows a call with these arguments.
+
+        This reads the caller's roles again. Nothing is cached, so a removal takes effect on every replica at once.
 
         Raises:
             RequestError: The caller is signed out (401) or is not allowed (403). It never reveals whether an ID exists.
@@ -100,7 +104,10 @@ class Access:
             await self._limiter.spend(self._rate_limit_key, limit)
 
     async def identify(self) -> Caller:
-        """Return the caller, or `ANONYMOUS` if their access has ended. A public operation must use this."""
+        """Refresh `caller` and return it: `ANONYMOUS` if their session or token was revoked, or they are suspended.
+
+        A public operation must use this, because nothing else checks its caller.
+        """
         caller = self.caller
         if caller.person is None:
             return caller
@@ -114,7 +121,7 @@ class Access:
         return self.caller
 
     async def load_rights(self) -> AccountRights:
-        """Return what the operator lets the caller create. A program may create nothing."""
+        """Return whether the caller may create projects and invitation links. A program may do neither."""
         caller = self.caller
         if caller.person and not caller.operator:
             return await AccountStore(self._postgres).load_rights(caller.person)
@@ -122,7 +129,7 @@ class Access:
         return AccountRights(may_create_projects=is_human, may_invite=is_human)
 
     def hold_stream(self) -> AbstractAsyncContextManager[None]:
-        """Return a context manager that holds one of the caller's stream slots."""
+        """Return a context manager that counts as one of the caller's open streams, and raises a 429 at their limit."""
         return nullcontext() if self.caller.owner else self._limiter.hold_stream(self._rate_limit_key)
 
     async def can_access(self, resource: ResourceType, ids: Sequence[str]) -> bool:
@@ -156,14 +163,14 @@ class Access:
         return sorted({*own, *planned}, key=lambda project: project.id)
 
     async def list_people(self) -> list[Person]:
-        """List the people whose twins the caller may ask, ordered by UID."""
+        """List the people whose twins the caller may ask, ordered by UID: themselves and their projects' members."""
         if self.caller.owner:
             return await self._registry.list_people()
         members = [member for project in await self.list_projects() for member in project.members]
         return await self._registry.list_people([self.caller.person or "", *members])
 
     def may_speak_as(self, uid: str) -> bool:
-        """Return whether the caller has this person's own rights."""
+        """Return whether the caller is this person, or the local owner of a server without sign-in."""
         return self.caller.owner or self.caller.person == uid
 
 

@@ -96,6 +96,7 @@ def _report_refusals(session: AsyncOAuth2Client) -> None:
     """Make a session raise RequestError (400) for any 4xx response to a token request, whatever its body."""
 
     def check(response: httpx2.Response) -> httpx2.Response:
+        """Return the response to a token request, or raise RequestError (400) if it is a 4xx."""
         if response.is_client_error:
             advice = "Sign in again. At the issuer the page must be a public client (a single-page application)."
             raise RequestError("The issuer refused the sign-in.", 400, advice)

@@ -9,7 +9,7 @@ _ROOM_SHARE = 0.5
 
 
 def build_request_cause(caller: Caller, acts_as: str | None = None) -> Cause:
-    """Charge a request to its caller.
+    """Return the `Cause` that charges a request's LLM calls to its caller, at interactive priority.
 
     Args:
         acts_as: The person whom the request names. Without sign-in, they are taken to be the caller.
@@ -20,7 +20,7 @@ def build_request_cause(caller: Caller, acts_as: str | None = None) -> Cause:
 
 
 def build_room_cause(config: RoomConfig) -> Cause:
-    """Charge a room, with its twins' calls and its recounts, to the person or program that opened it."""
+    """Return the `Cause` that charges a room's LLM calls, its twins' too, to the person or program that opened it."""
     payer = config.opened_by
     if config.opener and config.opener != identify_caller(OWNER):
         payer = PROGRAM_PREFIX + config.opener

@@ -78,7 +78,7 @@ class RateLimiter:
             raise RateLimitError(f"{limit} {rate} {period}", math.ceil(wait_s))
 
     def _spend_locally(self, caller: str, rate: RateName) -> float:
-        """Take a token and return 0, or return the seconds until one is available."""
+        """Count one use on this replica, without Redis, and return 0. At the limit, return the seconds to wait."""
         now = self._clock()
         if now - self._swept_at > _SWEEP_INTERVAL_S:
             self._full_at = {key: at for key, at in self._full_at.items() if at > now}
@@ -127,6 +127,7 @@ class StreamSlots:
         self._free = capacity
 
     def __enter__(self) -> None:
+        """Take a slot, or raise RequestError (503) if none is free."""
         if not self._free:
             raise RequestError("Too many streams are open.", 503, "Poll GET /rooms/{id}, or try again later.")
         self._free -= 1

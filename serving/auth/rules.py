@@ -14,7 +14,7 @@ from serving.auth.tokens import ANONYMOUS, Caller
 
 
 def _read_ids(arguments: Arguments, name: str) -> list[str]:
-    """Return the IDs that an argument holds: none, one or several."""
+    """Return as a list the IDs in the argument `name`, such as `id` or `body.project`. None gives an empty list."""
     parameter, _, field = name.partition(".")
     value = getattr(arguments[parameter], field) if field else arguments[parameter]
     if isinstance(value, (list, tuple)):
@@ -26,6 +26,7 @@ def _token_rule(description: str, predicate: Callable[[Caller], bool]) -> Access
     """Build a rule that depends only on who calls, and not on the operation's arguments."""
 
     async def allows(access: Access, _: Arguments) -> bool:
+        """Return whether the caller satisfies `predicate`."""
         return predicate(access.caller)
 
     return AccessRule(description, allows)
@@ -45,6 +46,7 @@ def is_self(name: str) -> AccessRule:
     """Build a rule that the parameter `name` is the caller's own UID."""
 
     async def allows(access: Access, arguments: Arguments) -> bool:
+        """Return whether the argument names the caller and nobody else."""
         return _read_ids(arguments, name) == [access.caller.person]
 
     return AccessRule("the person themselves", allows)
@@ -54,6 +56,7 @@ def is_omitted(name: str) -> AccessRule:
     """Build a rule that the optional parameter `name` is not given."""
 
     async def allows(_: Access, arguments: Arguments) -> bool:
+        """Return whether the argument is None or an empty list."""
         return not _read_ids(arguments, name)
 
     return AccessRule(f"without {name.rpartition('.')[2]}", allows)
@@ -63,7 +66,10 @@ def _resource_rule(resource: ResourceType, description: str) -> Callable[[str], 
     """Return a builder of the rule that the caller can access the resources whose IDs a named parameter holds."""
 
     def rule(name: str) -> AccessRule:
+        """Build the rule for the parameter `name`."""
+
         async def allows(access: Access, arguments: Arguments) -> bool:
+            """Return whether the argument names at least one resource, and the caller can access them all."""
             return await access.can_access(resource, _read_ids(arguments, name))
 
         return AccessRule(description, allows)
@@ -87,6 +93,7 @@ def plans_project(name: str) -> AccessRule:
     """Build a rule that the caller is an admitted planner of the project whose ID is the parameter `name`."""
 
     async def allows(access: Access, arguments: Arguments) -> bool:
+        """Return whether the named project has admitted the caller as a planner."""
         (project,) = _read_ids(arguments, name)
         return project in access.caller.plans
 
@@ -97,6 +104,7 @@ def manages_room(name: str) -> AccessRule:
     """Build a rule that the caller manages the room whose ID is the parameter `name`."""
 
     async def allows(access: Access, arguments: Arguments) -> bool:
+        """Return whether the argument names exactly one room, and the caller manages it."""
         rooms = _read_ids(arguments, name)
         return len(rooms) == 1 and await access.manages_room(rooms[0])
 
@@ -112,6 +120,7 @@ def can_ask_model(name: str) -> AccessRule:
     """Build `can_ask_twin` for a /v1 model name. Only the person may use `UID:self` and `UID:guest`."""
 
     async def allows(access: Access, arguments: Arguments) -> bool:
+        """Return whether the argument is the caller's own `UID:self` or `UID:guest`."""
         person = access.caller.person
         return person is not None and _read_ids(arguments, name) in ([person + SELF_SUFFIX], [person + GUEST_SUFFIX])
 

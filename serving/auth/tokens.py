@@ -63,12 +63,18 @@ class Caller:
 
     @property
     def succeeds_owner(self) -> bool:
-        """Whether the caller manages the rooms and links that were made without sign-in."""
+        """Whether the caller is the local owner, or an operator with a browser session.
+
+        These manage the rooms and links that were made without sign-in.
+        """
         return self.owner or (self.operator and bool(self.session))
 
     @property
     def planner_id(self) -> str:
-        """The ID under which projects admit the caller. A person's holds their uid, so that erasure finds it."""
+        """The ID under which projects admit the caller as a planner: `person:UID`, or the `sub` of a program's token.
+
+        A person's holds their UID, so that erasure finds it.
+        """
         return f"person:{self.person}" if self.person else self.subject
 
     @property
@@ -258,7 +264,7 @@ def _check_claims(claims: dict[str, Any], issuer: str, audience: str) -> None:
 
 
 def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_scopes: bool = False) -> Caller:
-    """Read the caller from checked claims.
+    """Read the caller from checked claims. `person_claim` names the claim from which a person's UID is derived.
 
     Roles come from `permissions`, which the issuer has granted. Without that claim, a program's come from `scope`.
     A person's `scope` is not trusted by default, because many issuers give a user any scope that they ask for.
@@ -288,5 +294,5 @@ def _derive_uid(name: str) -> str:
 
 
 def identify_caller(caller: Caller) -> str:
-    """Return the value by which a room's config records the program or the person that opened its room."""
+    """Return a stable hash of the caller's `subject`, by which rooms, messages and budgets record a program."""
     return derive_id("caller", caller.subject).hex

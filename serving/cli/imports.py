@@ -44,6 +44,7 @@ def import_files(
 
 
 def _is_terminal() -> bool:
+    """Return whether both stdin and stdout are a terminal, so that questions can be asked."""
     return sys.stdin.isatty() and sys.stdout.isatty()
 
 

@@ -123,7 +123,7 @@ def operators(
         raise ValueError("The server is not running. Start it with `parley serve`.")
 
     async def update() -> list[str]:
-        """Withdraw the role if asked to, and return the remaining operators."""
+        """Take the operator role from `remove`, if given, and list the operators. Raises ValueError if they lack it."""
         async with Postgres(postgres_source(settings)) as postgres:
             sessions = SessionStore(postgres)
             if remove and not await sessions.remove_operator(remove):

@@ -173,12 +173,12 @@ def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
 
 
 def _derive_project_id(participants: Sequence[str]) -> str:
-    """Return the same ID for the same people, so that their decisions share one history."""
+    """Derive a project ID from the participants in any order, so that the same people's decisions share one history."""
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
 
 
 def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
-    """Wait for as long as the room counts. If that takes a while, its progress goes to stderr."""
+    """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr."""
     shown = ""
     try:
         while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
@@ -192,7 +192,7 @@ def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
 
 
 def _describe_room(room: "models.RoomState") -> Iterator[str]:
-    """Yield the room's record, the decisions that it touches, and its deadline."""
+    """Yield the lines to print of a room: its record, its warnings about earlier decisions, and any deadline."""
     yield from filter(None, (room.record.headline, room.record.count))
     for section in room.record.sections:
         yield f"\n{section.title}"

@@ -114,7 +114,10 @@ class FileImport:
         yield f"{len(parsed)} of {len(self.files)} files ingested."
 
     def _find_files(self, paths: Sequence[Path]) -> Iterator[_NamedFile]:
-        """Yield the upload name and path of each file under `paths`. What cannot be listed is recorded as a failure."""
+        """Yield the upload name and path of each file under `paths`. What cannot be listed is recorded as a failure.
+
+        Raises ValueError for a path that is neither a regular file nor a folder.
+        """
         for path in paths:
             if path.is_dir():
                 for file, _ in list_files(path, lambda failed, error: self._record_failure(format_path(failed), error)):
@@ -216,7 +219,7 @@ def _format_row(file: models.FileStatus) -> list[str]:
 
 
 def _describe_review(review: models.UploadReview) -> Iterator[str]:
-    """Yield the lines of a review."""
+    """Yield the lines to print of an upload's review: each section that is not empty, indented under its title."""
     speakers = [group.description for group in review.authorship if not group.needs_answer]
     replaced = [_describe_replacement(change) for change in review.replacements if change.state == "replaced"]
     sections = {
@@ -294,7 +297,7 @@ def _fetch_review(client: Client, upload: str) -> models.UploadReview:
 
 
 def _ask_questions(client: Client, upload: str) -> None:
-    """Ask an upload's open questions on the terminal."""
+    """Ask on the terminal which speaker the person is and which files replace others, and send the answers."""
     review = _fetch_review(client, upload)
     while groups := [group for group in review.authorship if group.needs_answer]:
         names = _ask_for_names(groups[0])

@@ -85,6 +85,7 @@ class AuthenticationMiddleware:
             scope[CALLER_KEY] = ANONYMOUS
 
         async def send_with_subprotocol(message: Message) -> None:
+            """Send a message. When accepting a WebSocket, select the subprotocol `bearer` if it was offered."""
             if message["type"] == "websocket.accept" and _BEARER in scope.get("subprotocols", ()):
                 message["subprotocol"] = message.get("subprotocol") or _BEARER
             await send(message)
@@ -92,7 +93,11 @@ class AuthenticationMiddleware:
         await self._app(scope, receive, send_with_subprotocol)
 
     async def _authenticate(self, connection: HTTPConnection) -> Caller:
-        """Identify the caller by their token, else by their cookie, else as the local owner. Raises RequestError."""
+        """Identify the caller by their token, else by their cookie, else as the local owner.
+
+        Raises RequestError if the credentials are invalid, or missing on a server with sign-in (401), or if a server
+        without sign-in is called from another machine (403).
+        """
         token = read_bearer_token(connection)
         required = self._settings.auth.issuer is not None
         # OpenAI's clients require an API key, so without sign-in a key that is not a JWT is ignored.

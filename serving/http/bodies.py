@@ -41,6 +41,7 @@ class MemoryBuffer:
         self._data.clear()
 
         async def receive_chunk() -> Message:
+            """Return the next buffered chunk as an ASGI message or, after the last, wait for the disconnect."""
             if not chunks:
                 return await receive()  # Waits for the disconnect.
             await asyncio.sleep(0)  # Let the consumer run between chunks.
@@ -60,6 +61,7 @@ class DiskBuffer:
     """
 
     def __init__(self, folder: Path) -> None:
+        """Create a temporary file in `folder`, and delete those there that are more than a day old."""
         self.size = 0
         self._unwritten = bytearray()
         with _report_disk_errors():
@@ -75,6 +77,7 @@ class DiskBuffer:
             await self._flush()
 
     async def _flush(self) -> None:
+        """Write the bytes that are still in memory to the file."""
         chunk = bytes(self._unwritten)
         self._unwritten = bytearray()
         with _report_disk_errors():
@@ -114,6 +117,7 @@ def _receive_from_file(file: BinaryIO, receive: Receive) -> Receive:
     ended = False
 
     async def receive_chunk() -> Message:
+        """Return the file's next chunk as an ASGI message or, after its end, wait for the disconnect."""
         nonlocal ended
         if ended:
             return await receive()  # Waits for the disconnect.

@@ -17,7 +17,7 @@ _REFRESH_TIMEOUT_S = 1.0
 
 
 async def get_services(request: HTTPConnection) -> Services:
-    """Return the replica serving this request, with the LLM that is connected now."""
+    """Return this replica's services, after a brief attempt to pick up any change of the connected LLM."""
     services = request.app.state.services
     assert isinstance(services, Services)
     with suppress(SyncError, TimeoutError):  # Routes report an outage themselves, and some work without Postgres.

@@ -108,7 +108,10 @@ class GateMiddleware:
                 body.close()
 
     async def _handle(self, scope: Scope, receive: Receive, send: Send, bodies: list[BodyBuffer]) -> None:
-        """Handle one request, adding its buffer to `bodies` for the caller to release."""
+        """Check a request's host and origin, buffer its body, and pass it on or send a refusal.
+
+        It answers with 503 if no replica does. The buffer is added to `bodies`, for the caller to release.
+        """
         headers = {name.decode("latin-1"): value.decode("latin-1") for name, value in scope["headers"]}
         try:
             self._origin_policy.check(scope.get("method", "WS"), headers)
@@ -175,6 +178,7 @@ class _ResponseFilter:
         self.started = False
 
     async def __call__(self, message: Message) -> None:
+        """Forward a message unless it belongs to a non-JSON error. `started` is set if the response is sent."""
         if message["type"] == "http.response.start":
             content_type = dict(message.get("headers", ())).get(b"content-type", b"")
             self.started = message["status"] < 400 or b"json" in content_type
@@ -192,7 +196,9 @@ class OriginPolicy:
         self._any_address = settings.host in _WILDCARD_ADDRESSES
 
     def check(self, method: str, headers: Mapping[str, str]) -> None:
-        """Check a request's Host and Origin. `headers` has lower-case names.
+        """Check that a request names this server as its host, and comes from no foreign site unless CORS allows it.
+
+        `headers` has lower-case names.
 
         Raises:
             RequestError: The host or the origin is not allowed (403).
@@ -246,6 +252,7 @@ class SecurityHeadersMiddleware:
         """Pass the request on, and add each header that the route has not set itself."""
 
         async def send_with_headers(message: Message) -> None:
+            """Send a message. If it starts a response, add the security headers that it lacks."""
             if message["type"] in ("http.response.start", "websocket.http.response.start"):
                 existing = list(message.get("headers", ()))
                 names = {name.lower() for name, _ in existing}

@@ -44,6 +44,7 @@ class _ProblemResponse(JSONResponse):
         self._problem = details
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Send the response, with OpenAI's `error` under /v1, and leave its code in the scope for the metrics."""
         scope[ERROR_CODE_KEY] = str(self._problem.code)
         if scope["path"].startswith("/v1/"):
             self.body = self.render(self._problem.model_dump() | {"error": self._problem.openai_error})
@@ -64,7 +65,7 @@ def _build_response(status: int, detail: str, what_to_do: str) -> JSONResponse:
 
 
 def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
-    """Build the response that rejects a request or a WebSocket handshake.
+    """Build the response that rejects a request or a WebSocket handshake: problem+json, or HTML for a browser at `/`.
 
     An ASGI server without the denial response extension can only close the socket, which the client sees as 403.
     """
@@ -78,6 +79,7 @@ def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str
 
 
 async def _handle_request_error(request: Request, error: RequestError) -> Any:
+    """Answer a refused request with the error's status, as `build_error_response` does."""
     return build_error_response(error, request.scope)
 
 
@@ -88,6 +90,7 @@ async def _handle_server_error(_: Request, error: ServerError) -> JSONResponse:
 
 
 async def _handle_validation_error(_: Request, error: RequestValidationError) -> JSONResponse:
+    """Answer with a 422 that names the invalid fields."""
     return _ProblemResponse(Problem.from_error(convert_validation_error(error)))
 
 
@@ -140,6 +143,7 @@ class ParleyApp(FastAPI):
 
     @override
     def openapi(self) -> dict[str, Any]:
+        """Return the OpenAPI document, with the bearer scheme, the streams' events and the error responses added."""
         document = super().openapi()  # Regenerated after routes are added, as Serve does.
         bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
         document["components"]["securitySchemes"] = {"bearer": bearer}

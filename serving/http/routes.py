@@ -21,6 +21,7 @@ type Endpoint = Callable[..., Awaitable[object]]
 
 
 async def _get_base_url(request: Request) -> str:
+    """Return the server's address as the request names it, without a trailing slash."""
     return str(request.base_url).rstrip("/")
 
 

@@ -129,6 +129,10 @@ class _Handler(RequestHandler):
     async def on_subscribe_to_task(
         self, params: types.SubscribeToTaskRequest, context: ServerCallContext
     ) -> AsyncGenerator[Event]:
+        """Stream a task, and then its updates once its room has counted.
+
+        Raises UnsupportedOperationError if the task has ended.
+        """
         with _convert_errors():
             task = await load_task(params.id, self._call)
             if task.status.state not in OPEN_STATES:
@@ -139,6 +143,7 @@ class _Handler(RequestHandler):
 
     @override
     async def on_get_task(self, params: types.GetTaskRequest, context: ServerCallContext) -> types.Task:
+        """Return the room with this ID as a task. Raises TaskNotFoundError if the caller can read no such room."""
         with _convert_errors():
             return await load_task(params.id, self._call)
 
@@ -146,11 +151,13 @@ class _Handler(RequestHandler):
     async def on_list_tasks(
         self, params: types.ListTasksRequest, context: ServerCallContext
     ) -> types.ListTasksResponse:
+        """Return a page of the rooms in the caller's projects, as tasks."""
         with _convert_errors():
             return await list_tasks(params, self._call)
 
     @override
     async def on_cancel_task(self, params: types.CancelTaskRequest, context: ServerCallContext) -> types.Task:
+        """Cancel a task's room, and return the updated task. Raises TaskNotCancelableError if it ended otherwise."""
         with _convert_errors():
             task = await load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
@@ -160,9 +167,11 @@ class _Handler(RequestHandler):
 
     @override
     async def on_get_extended_agent_card(self, params: object, context: ServerCallContext) -> NoReturn:
+        """Raise UnsupportedOperationError, since the public agent card is the only one."""
         raise errors.UnsupportedOperationError("The public agent card is complete.")
 
     async def _refuse_push(self, params: object, context: ServerCallContext) -> NoReturn:
+        """Reject any request about push notifications, and point to webhooks."""
         raise errors.PushNotificationNotSupportedError("Use a webhook: POST /projects/{id}/webhooks.")
 
     on_create_task_push_notification_config = _refuse_push

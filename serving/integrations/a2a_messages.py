@@ -24,7 +24,9 @@ _STARTS_TASK = ("open_room", "submit_plan")
 
 
 async def handle_message(message: Message, call: ToolCall) -> Task | Message:
-    """Return the task that a message starts or continues, or else a message with the operation's result.
+    """Run the skill that a message asks for, and return the task that it starts or continues, or else a reply.
+
+    A repeated message changes nothing a second time.
 
     Raises:
         A2AError: The message cannot be read, or its task has ended.
@@ -54,7 +56,9 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
 
 
 async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str, Any]]:
-    """Return the skill and its arguments. The text and `taskId` fill those that the data leaves out.
+    """Return the skill that a message asks for, and its arguments. Raises A2AError if the message is malformed.
+
+    The text and `taskId` fill the arguments that the data leaves out. Plain text alone means `open_room`.
 
     `referenceTaskIds` is ignored: it only says that tasks are related, and some clients set it on every message.
     """
@@ -82,6 +86,7 @@ async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str
 
 
 def _parse_json(text: str) -> Any:
+    """Parse JSON, or raise InvalidParamsError."""
     try:
         return from_json(text)
     except ValueError as error:
@@ -89,7 +94,10 @@ def _parse_json(text: str) -> Any:
 
 
 async def _find_project(message: Message, call: ToolCall) -> str:
-    """Return the ID of the project that `contextId` names, or else of the caller's only one."""
+    """Return the ID of the caller's project that `contextId` names, or else of their only one.
+
+    Raises InvalidParamsError if there is neither.
+    """
     projects = await list_accessible_projects(call.services, call.access)
     projects = [project for project in projects if project.id == message.context_id] or projects
     if len(projects) != 1:

@@ -54,7 +54,11 @@ async def load_task(room: str, call: ToolCall) -> Task:
 
 
 async def list_tasks(request: ListTasksRequest, call: ToolCall) -> ListTasksResponse:
-    """List the rooms of the caller's projects, by their last change of state. Only those that go on are replayed."""
+    """Return a page of the rooms in the caller's projects as tasks, ordered by their last change of state.
+
+    A room's events are read only if it is open, or if artifacts are requested. Raises InvalidParamsError for a bad page
+    token.
+    """
     size = request.page_size or _DEFAULT_PAGE_SIZE
     validate_page_size(size)
     moment, _, room = request.page_token.partition("/")

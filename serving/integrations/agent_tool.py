@@ -110,7 +110,7 @@ class AgentTool:
 
     @cached_property
     def _model(self) -> type[BaseModel]:
-        """The operation's parameters and the fields of its `body`, side by side."""
+        """The model that validates the arguments: the operation's parameters beside the fields of its `body`."""
         base = Schema
         fields: dict[str, Any] = {}
         for name, parameter in self._parameters.items():
@@ -128,7 +128,11 @@ class AgentTool:
         return create_model("Arguments", __base__=base, **fields)
 
     def _simplify(self, node: Json, path: str, definitions: Json) -> Json:
-        """Return the plain schema of the argument at `path`. Of a union, that is the first member."""
+        """Reduce a JSON Schema `node` to the offered fields and the keywords of `input_schema`, and add the hints.
+
+        `path` is the argument's dotted name, or "" for the root. References are resolved in `definitions`, and a union
+        becomes its first member.
+        """
         node = node.get("anyOf", [node])[0]
         if "$ref" in node:
             node = definitions[node["$ref"].rpartition("/")[2]]
@@ -153,7 +157,7 @@ class AgentTool:
         return plain
 
     def _list_offered(self, path: str) -> dict[str, str]:
-        """Return the paths of the fields that are offered of the object at `path`, by their names."""
+        """Return the fields that `arguments` names directly under the dotted `path`, as {"label": "items.label"}."""
         prefix = f"{path}." if path else ""
         inside = [argument.removeprefix(prefix) for argument in self.arguments if argument.startswith(prefix)]
         names = [argument.partition(".")[0] for argument in inside]

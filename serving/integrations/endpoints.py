@@ -30,6 +30,7 @@ class _McpResponse(Response):
     """A response that hands the whole request to the MCP server."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Let the MCP server answer the request, importing it on first use."""
         server = await asyncio.to_thread(import_module, "serving.integrations.mcp_server")
         await server.handle_request(scope, receive, send)
 

@@ -48,7 +48,7 @@ def report_submitted_plan(plan: PlanReview) -> Json:
 
 
 def report_opened_room(room: RoomOut) -> Json:
-    """Report how the question was understood."""
+    """Report a new room's ID, and how its question was understood."""
     return {"room_id": room.room_id, "understood": room.understanding.text}
 
 
@@ -104,7 +104,7 @@ def report_message(message: PublicMessage) -> Json:
 
 
 def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
-    """Return each row of a ballot with its issue's name, by its label. Of several issues, that is "ISSUE: LABEL"."""
+    """Map the label of each ballot row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
     rows = {}
     for section in ballot.sections:
         for row in section.rows:
@@ -141,4 +141,5 @@ def _join_items(items: Iterable[ReportItem]) -> list[str]:
 
 
 def _drop_empty(fields: Json) -> Json:
+    """Return the fields without those that are None, empty, zero or False."""
     return {name: value for name, value in fields.items() if value}

@@ -48,6 +48,7 @@ class _Vote(Schema):
 
     @model_validator(mode="after")
     def _require_an_answer(self) -> Self:
+        """Reject an empty vote, two answers for one option, and an answer to the proposal without its ID."""
         if not (self.answers or self.proposal):
             raise ValueError("give `answers` for the options of the `ballot` in get_room")
         if len({row.option.casefold() for row in self.answers}) < len(self.answers):
@@ -88,7 +89,10 @@ async def _read_inbox(services: Services, access: Access, uid: Uid) -> Json:
 
 
 async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
-    """Cast a person's vote, after translating its labels to the ballot's issues and option IDs."""
+    """Cast a person's vote, after translating its labels to the ballot's issues and option IDs.
+
+    Raises RequestError (422) for a label that is not on the ballot.
+    """
     ballot = await participants.get_ballot(services, access, id, uid)
     rows = reports.name_rows(ballot)
     labels = {label.casefold(): label for label in rows}

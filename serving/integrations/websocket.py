@@ -83,7 +83,10 @@ class _FrameQueue:
 async def _answer_each(
     socket: WebSocket, backlog: _FrameQueue, answer: Callable[[str | bytes], AsyncGenerator[StreamEvent]]
 ) -> str | None:
-    """Answer queued frames. Return a close reason, or None on disconnect."""
+    """Send the events that `answer` yields for each queued frame, in order.
+
+    Returns a reason to close the socket once the caller's sign-in has ended, or None on disconnect.
+    """
     while (content := await backlog.next()) is not None:
         async with aclosing(answer(content)) as events:
             async for event in events:
@@ -99,7 +102,10 @@ async def _answer_each(
 async def _answer_frame(
     uid: str, frame: str | bytes, session_id: str, services: Services, access: Access
 ) -> AsyncGenerator[StreamEvent]:
-    """Answer one frame. Access is checked each time, because a socket can outlive a membership."""
+    """Send a frame's message to the twin, and yield the events of its answer, or one `error` event.
+
+    Access is checked each time, because a socket can outlive a membership.
+    """
     try:
         await access.admit_request()
         events = await stream_message(services, access, uid, _parse_frame(frame, session_id))

@@ -38,6 +38,7 @@ class VoteIn(Schema):
 
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
+        """Require a favourite or scores, or else a filled ballot, but not both. An answer to the proposal is enough."""
         forms = bool(self.answers or self.ideas) + bool(self.option is not None or self.scores)
         if forms > 1 or not (forms or self.proposal):
             raise ValueError("give an option or scores, or else a ballot's answers, ideas or proposal")
@@ -65,13 +66,16 @@ def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
 
 
 def check_version(history: RoomHistory, version: int | None) -> None:
-    """Raise RequestError (409) if a ballot of this `version` no longer has the room's options."""
+    """Raise RequestError (409) if the room's options were edited since this `version` of its ballot. None passes."""
     if version not in (None, history.get_submissions().version):
         raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
 
 
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
-    """Return the vote, and the issues and options that it refers to."""
+    """Convert a request to a person's vote, and return it with the issues and options that it refers to.
+
+    Raises RequestError if the options or the mediator's proposal have changed (409), or the vote does not fit (422).
+    """
     paper = build_ballot_paper(history)
     version = history.get_submissions().version
     check_version(history, body.version)
@@ -91,6 +95,6 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
 
 
 def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message | None:
-    """Return a vote's reason as a comment, if its person wants it posted. Raises RequestError (409, 422)."""
+    """Return a vote's reason as a comment, or None unless it has one and `post_why`. Raises RequestError (409, 422)."""
     reason = (body.why or "").strip()
     return write_comment(history, uid, reason) if body.post_why and reason else None

@@ -50,6 +50,7 @@ class RoomChangeIn(Schema):
 
     @model_validator(mode="after")
     def _require_one(self) -> Self:
+        """Require exactly one of the fields."""
         if len(self.model_dump(exclude_none=True)) != 1:
             raise ValueError("give exactly one of issues, goal, confirmed, expected, closes_at and cancelled")
         return self
@@ -107,7 +108,7 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
 async def _review_issues(
     history: RoomHistory, corrected: list[IssueRequest] | None, services: Services
 ) -> Understanding:
-    """Replace a room's issues or, without any, confirm them."""
+    """Submit the `corrected` issues or, without any, confirm the room's own, and return its new understanding."""
     config = history.get_config()
     issues = ()
     if corrected:

@@ -109,7 +109,10 @@ async def submit(
 
 
 def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
-    """Return whether a submission has an effect even if it repeats the last one of its kind."""
+    """Return whether a submission has an effect even if it repeats its person's last one of that kind.
+
+    It does if the room has moved on since: for example, a question is open again, or a reopened room has closed.
+    """
     match submission:
         case Vote(card=str(card)):
             return card not in history.get_submissions().answered_questions
@@ -135,7 +138,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
 
 
 def check_submission_limit(earlier: int) -> None:
-    """Raise RequestError (409) if a person may add nothing to this many `earlier` submissions of one kind."""
+    """Raise RequestError (409) if `earlier`, a person's count of one kind of submission, has reached the limit."""
     if earlier >= MAX_SUBMISSIONS:
         raise RequestError(
             f"The limit of {MAX_SUBMISSIONS} submissions is reached.", 409, "Open a new one: POST /rooms."
@@ -143,14 +146,20 @@ def check_submission_limit(earlier: int) -> None:
 
 
 def name_submission(submission: Submission, earlier: int) -> str:
-    """Return an idempotency key that differs if the person returns to one of their `earlier` submissions."""
+    """Derive a submission's idempotency key from its content and `earlier`, its person's count of that kind.
+
+    The count tells a retry from a return to an earlier answer.
+    """
     return derive_id("submission", str(earlier), submission.model_dump_json()).hex
 
 
 async def build_twin_events(
     given: Vote | CandidateAnswer, history: RoomHistory, paper: BallotPaper, services: Services, why: str
 ) -> list[NewEvent]:
-    """Build the events from which a twin learns its person's vote or answer."""
+    """Build the events from which a twin learns its person's vote or answer, and forgets what that replaces.
+
+    `why` is the person's reason. If the twin has cast no ballot yet, it is asked what it would have predicted.
+    """
     proposal = history.get_config().proposal.replace(issues=paper.issues)
     submissions = history.get_submissions()
     standing = tuple(own.mark for own in OwnVote(given.person, submissions).marks.values())

@@ -28,7 +28,7 @@ class SeatsTaken(Exception):
 async def append_join(
     join: Joined, history: RoomHistory, services: Services, *, is_approved: bool, related: Sequence[NewEvent] = ()
 ) -> None:
-    """Seat a person unless they have a seat. The seats and names are checked with the room's stream locked.
+    """Seat a person unless they have a seat, and start the room. Seats and names are checked with its stream locked.
 
     Args:
         join: If somebody else has its name, a number is added.
@@ -44,7 +44,7 @@ async def append_join(
     room = history.get_config().proposal.room
 
     async def decide(query: EventQuery) -> list[NewEvent]:
-        """Return the events to append, given the room's seats as they are under the lock."""
+        """Return the events that seat the person, and then `related`. Raises as `append_join` does, under the lock."""
         kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
         stored_events = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
         submissions = [event.submission for event in select_events(stored_events, Submitted)]
@@ -77,7 +77,7 @@ async def append_join(
 async def seat_member(
     person: str, room: str, services: Services, *, is_approved: bool, optional: bool = False, vote: VoteIn | None = None
 ) -> None:
-    """Seat a member of a room's project.
+    """Seat a member of a room's project or, if the room has its expected size, ask its organiser for a seat.
 
     Args:
         room: The room's ID.
@@ -110,7 +110,7 @@ async def request_seat(join: Joined, vote: VoteIn | None, history: RoomHistory, 
 
 
 def name_newcomers(names: dict[str, str], config: RoomConfig) -> dict[str, str]:
-    """Return the names, by UID, under which people would appear in a room.
+    """Return the names that these people would have in a room, made safe and distinct, and its existing ones, by UID.
 
     Somebody who returns keeps their earlier name, so that erasure finds every mention.
     """

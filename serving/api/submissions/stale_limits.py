@@ -14,7 +14,10 @@ _CHANGES: dict[str, Change] = {YES: "not_any_more", NO: "confirm"}
 
 
 async def find_stale_limits(question: Question, services: Services) -> list[str]:
-    """Return the IDs of the entries behind a room's question, if it is asked only because of old limits."""
+    """Return the IDs of the limits behind a room's question if all of them are stale, or else an empty list.
+
+    A hard limit on time or money is stale if it is unconfirmed and over a year old.
+    """
     ids = {id for part in question.parts for id in part.evidence}
     if question.kind != "unknown" or not ids or "absent" in ids:
         return []
@@ -26,7 +29,7 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
 
 
 async def settle_stale_limits(question: Question, answer: str, services: Services) -> None:
-    """End or confirm the old limits behind a question that was answered with yes or no. Safe to retry."""
+    """End the old limits behind a question on "yes" (it is possible), or confirm them on "no". Safe to retry."""
     if change := _CHANGES.get(answer.strip().casefold()):
         for id in await find_stale_limits(question, services):
             await services.twin(question.person).call(ProfileEditor.correct, id, change, new_transaction())

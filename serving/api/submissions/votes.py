@@ -44,6 +44,7 @@ class AnswerIn(Schema):
 
     @model_validator(mode="after")
     def _check_one_is_given(self) -> Self:
+        """Require either `answer` or `ratings`, but not both."""
         if bool(self.answer) == bool(self.ratings):
             raise ValueError("give either an answer or ratings")
         return self
