@@ -64,7 +64,7 @@ class MemberBrief(Value):
         return [*(Source(id=entry.id, text=entry.words) for entry in entries), *self.posts]
 
     def leave_out(self, texts: Collection[str]) -> Self:
-        """Return the brief without the wants and posts that have these words."""
+        """Return the brief without the wants and posts whose whole text is in `texts`, and count them as left out."""
         wants = [want for want in self.wants if want.words not in texts]
         posts = [post for post in self.posts if post.text not in texts]
         removed = len(self.wants) + len(self.posts) - len(wants) - len(posts)
@@ -74,7 +74,10 @@ class MemberBrief(Value):
 async def write_brief(
     policy: DisclosurePolicy, topic: str, period: Period | None, similarity: SimilarityService
 ) -> MemberBrief:
-    """Sort what a person discloses in a project by kind, and by its relevance to a topic. Raises RetrievalError."""
+    """Build a member's brief for a planner: their posts and what the group may hear, by kind, closest to `topic` first.
+
+    With a `period`, it also gives the hours that they can work in it. Raises RetrievalError.
+    """
     profile = policy.profile
     entries = {entry.id: entry for entry in _list_sayable(policy)}
 
@@ -120,7 +123,7 @@ def _present_entry(entry: ProfileEntry) -> BriefEntry:
 
 
 async def _rank_sources(policy: DisclosurePolicy, topic: str, similarity: SimilarityService) -> dict[Source, float]:
-    """Return all that a planner may read, with its cosine similarity to the topic, highest first."""
+    """Map the person's posts and the wordings that the group may hear to their cosine with the topic, highest first."""
     wordings = [Source(id=entry.id, text=entry.wording) for entry in _list_sayable(policy)]
     sources = list({source.text: source for source in (*policy.posts, *wordings)}.values())
     [cosines] = await similarity.compare([topic], [source.text for source in sources])
@@ -171,7 +174,10 @@ class _Reply(NamedTuple):
 async def answer_inquiry(
     policy: DisclosurePolicy, question: str, similarity: SimilarityService, model: ChatModel | None
 ) -> tuple[TwinAnswer, list[Source]]:
-    """Return a person's answer, and the sources from which it was written. Raises RetrievalError and LlmError."""
+    """Answer a planner's question from the person's posts and what the group may hear. Without a `model`, only quote.
+
+    Return the answer, and all sources that may have shaped it. Raises RetrievalError and LlmError.
+    """
     profile = policy.profile
     ranked = await _rank_sources(policy, question, similarity)
     read = take_fitting(ranked, lambda source: len(source.text), _MAX_INQUIRY_CHARS)
@@ -196,6 +202,7 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: 
     messages = compose_prompt(INQUIRY_PROMPT, data)
 
     def read(reply: InquiryReply) -> _Reply:
+        """Resolve the cited numbers to their statements. Raises ValueError for an unknown number."""
         require_numbers(reply.cites, sources, "statement")
         cited = tuple(source for number, source in sources.items() if number in reply.cites)
         return _Reply(cited, reply.answer if cited else "")

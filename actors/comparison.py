@@ -143,11 +143,12 @@ def _resolve_point(
 
 
 def _has_several_people(point: BriefPoint) -> bool:
+    """Whether a point quotes at least two different people, on whichever sides."""
     return len({quote.person for side in point.sides for quote in side.quotes}) > 1
 
 
 def compare_offline(request: ComparisonRequest) -> Comparison:
-    """Compare only the tastes and opinions whose subjects have the same words."""
+    """Find where members agree or differ without an LLM, by grouping tastes and opinions about the same words."""
     spellings: dict[tuple[str, ...], str] = {}
 
     def unify_spelling(text: str) -> str:

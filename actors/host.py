@@ -92,7 +92,7 @@ class TwinHost:
         return await self._stores.invoke(store, invocation)
 
     async def call_factory(self, invocation: Invocation, scope: LogScope, traceparent: str) -> Any:
-        """Use the factory's connections for a twin that is its own actor."""
+        """Call a method of this host's twin factory, so that a twin in its own actor can use its connections."""
         with bind_scope(*scope), continue_trace(traceparent), log_unexpected_errors(invocation.method):
             return await invocation.run(await self._factory())
 

@@ -124,7 +124,10 @@ class ProfileEditor:
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> None:
-        """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
+        """Edit the value summary: `remove` the sentence with an ID, `add` the person's own text, or both.
+
+        Raises RequestError (404, 422).
+        """
         async with self._edit_lock:
             profile = await self._memory.profile()
             events = _plan_value_edit(profile, remove, add, transaction, self._dependencies.clock.now())
@@ -137,14 +140,17 @@ class ProfileEditor:
         return policy.build_overview()
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
-        """Set the person's mode in a project, once per transaction."""
+        """Journal how freely the twin may speak in a project, and take back from its rooms what that rules out.
+
+        A repeated `transaction` changes nothing.
+        """
         event = ConsentChanged(change=change)
         now = self._dependencies.clock.now()
         new = NewEvent(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._memory.commit([new], transaction)
 
     async def release_entries(self, ids: Collection[str]) -> None:
-        """Let the group hear those of these entries that are plain views. Safe to retry."""
+        """Let the group hear those of these entries that are harmless tastes, skills or opinions. Safe to retry."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()
@@ -152,7 +158,10 @@ class ProfileEditor:
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def load_policy(self, project: str, proposal: RoomQuestion | None = None) -> DisclosurePolicy:
-        """Return what the twin may use and say in a project, or for a room's proposal."""
+        """Return what the twin may use and say in a project or, given a room's question, in that room.
+
+        For a question, the LLM may be asked which of the person's occasions it is about.
+        """
         model = self._dependencies.model
         occasions = await judge_occasions(self._fold.profile, select_listed(proposal), model) if proposal else None
         return DisclosurePolicy(

@@ -39,14 +39,16 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
     missing: list[Entry] = field(init=False)
 
     def __post_init__(self) -> None:
+        """Count every stored entry as stray until `expect` accounts for it."""
         self.stray = dict(self.stored)
         self.missing = []
 
     def __bool__(self) -> bool:
+        """Whether any entry is stray or missing."""
         return bool(self.stray or self.missing)
 
     def expect(self, id: str, entry: Entry, *, due: bool, intact: bool) -> None:
-        """Account for an entry that was derived from the journal.
+        """Note an entry that follows from the journal: it is no stray if `intact`, and missing if absent and `due`.
 
         Args:
             id: The entry's ID in the projection.
@@ -60,9 +62,10 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
             self.missing.append(entry)
 
     def retract(self, at_position: set[str], at_head: set[str]) -> None:
-        """Account for the event IDs retracted as of the projected position and of the journal head.
+        """Count the stored entries of retracted events as stray, and their absent ones as no longer missing.
 
-        An event in only one of the sets is being removed or restored, so its entries may be present or absent.
+        The sets hold the event IDs retracted as of the projected position and of the journal head. An event in only one
+        is being removed or restored, so its entries may be present or absent.
         """
         in_either = at_position | at_head
         in_both = at_position & at_head

@@ -45,7 +45,7 @@ class Invocation:
         return Invocation(method.__name__, args, kwargs)
 
     async def run(self, target: object) -> Any:
-        """Make the call on `target`."""
+        """Make the call on `target` or its `part`, under the caller's cause and time limit for the LLM."""
         receiver = attrgetter(self.part)(target) if self.part else target
         with bind_cause(self.cause), limit_llm_time(self.llm_time_s):
             return await getattr(receiver, self.method)(*self.args, **self.kwargs)
@@ -75,7 +75,10 @@ class Forwarded[T, **P, R]:
     method: Method[T, P, R]
 
     def __get__(self, handle: Remote[T], owner: type) -> Callable[P, Coroutine[Any, Any, R]]:
+        """Return the method bound to a handle: an async function that makes the remote call through it."""
+
         async def call(*args: P.args, **kwargs: P.kwargs) -> R:
+            """Call the remote method through the handle, and return its result."""
             return await handle.call(self.method, *args, **kwargs)
 
         return call

@@ -140,6 +140,7 @@ class _Worker:
     """Mixed into every actor class that runs in a Ray worker."""
 
     def __init__(self, *arguments: Any) -> None:
+        """Initialise the actor's own class, then tune the worker's interpreter."""
         super().__init__(*arguments)
         tune_interpreter()
 

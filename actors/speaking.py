@@ -55,6 +55,7 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entr
     numbered = dict(enumerate(entries, 1))
 
     def read(speech: Speech) -> str:
+        """Return the LLM's text. Raises ValueError if it is too long, or cites no entry or an unknown one."""
         require_numbers(speech.used, numbered, "entry")
         if speech.text.strip() and not speech.used:
             raise ValueError("list the entries that you `used`, or leave the text empty")
@@ -91,7 +92,11 @@ class Speaker:
     log_sources: Callable[[Collection[str]], Awaitable[None]] = _log_nothing
 
     async def write_position(self) -> Opening:
-        """Return the position and the note, for neither of which the debate is read. No LlmError is raised."""
+        """Write the person's position for the group and their note for the mediator, and log the sources of both.
+
+        There is neither if they only vote, or the vote is secret. The debate is not read. A failure of the LLM is
+        reported in the result.
+        """
         opening = Opening(person=self.policy.profile.person, mode=self.policy.mode)
         if opening.mode == "only_vote" or self.proposal.is_secret:
             return opening
@@ -115,7 +120,10 @@ class Speaker:
         return opening.replace(position=self._build_message("position", text, [source.id for source in sources]))
 
     async def write_reply(self) -> Message | None:
-        """Reply to the proposal's messages, or offline with likes for its open issues. None if the LLM fails."""
+        """Reply to the others' messages in the room or, offline, propose the person's likes for its open issues.
+
+        The sources are logged. Return None if the twin may not speak unasked, has nothing to add, or the LLM fails.
+        """
         if not self._speaks_freely:
             return None
         if self.model is None:
@@ -139,7 +147,10 @@ class Speaker:
         return self._build_message("reply", text, [source.id for source in sources])
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
-        """Return the wordings that may bear on a plan, first those whose IDs the twin's objections have `cited`."""
+        """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
+
+        There are none if the room has no plan, or if the twin may not speak without approval.
+        """
         if not (self.proposal.plan and self._speaks_freely):
             return []
         named = [entry for entry in self._entries if self.model or entry.id in cited or self._names_topic(entry)]
@@ -274,7 +285,7 @@ class Speaker:
         return opening.replace(position=self._build_message("position", text, sources, proposed), red_lines=red_lines)
 
     def _rate_listed(self) -> Iterator[tuple[Issue, Candidate, Estimate]]:
-        """Yield what each `group` entry says about each candidate."""
+        """Yield the offline estimates that the entries which the group may hear give each candidate of each issue."""
         request = self._request.replace(profile=self.policy.profile.replace(entries=self._entries))
         for issue in self.proposal.issues:
             found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
@@ -296,7 +307,10 @@ class Speaker:
         return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in self._labels)
 
     def _propose_likes(self) -> tuple[dict[str, tuple[Candidate, ...]], list[str]]:
-        """Return new candidates by the name of each open issue, and the IDs of the entries behind them."""
+        """Propose for open issues the person's likes that the group may hear, are not listed and break no limit.
+
+        Return the candidates by issue name, and the IDs of the entries behind them.
+        """
         proposed = {}
         sources = []
         for issue in self.proposal.open_issues:

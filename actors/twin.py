@@ -156,7 +156,7 @@ class Twin:
             return await replay_votes(self._evaluator, policy.profile, proposal)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank options for the person. A repeated request ID returns the stored result."""
+        """Rank options for the person, and journal the result. A repeated request ID returns the stored one."""
         importing = await self.memory.has_waiting_text()
         profile = drop_credential_entries(await self.memory.profile())
         recommendation = await self._adviser.recommend(profile, request)
@@ -176,7 +176,10 @@ class Twin:
         return await self._adviser.suggest(profile, request, issues)
 
     async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
-        """Return what the person discloses on a topic, after journaling it."""
+        """Return for a planner what the project may hear of the person, closest to `topic` first, and journal that.
+
+        With a `period`, the brief also gives the hours that they can work in it.
+        """
         policy = await self._load_briefing_policy(project, topic)
         brief = await write_brief(policy, topic, period, self._similarity)
         if said := brief.list_sources():
@@ -231,7 +234,10 @@ class Twin:
             return await asyncio.to_thread(propose_days, policy.profile, proposal)
 
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate every candidate and the mediator's proposal, and check the `lines` of its text. Raises VoteError."""
+        """Rate every candidate and the mediator's proposal, and strike the `lines` that misstate or expose the person.
+
+        The explanations, and which entries were used, are journaled. Raises VoteError.
+        """
         importing = await self.memory.has_waiting_text()
         async with self._enter_room(proposal) as policy:
             ballot, explanations, checked = await self._rate_options(policy, proposal, lines)
@@ -259,7 +265,7 @@ class Twin:
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
     async def check_unused(self, proposal: RoomQuestion, winner: Option) -> list[ProfileEntry]:
-        """Return the hard limits that were withheld from a room and that its winner may violate."""
+        """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
         async with self._enter_room(proposal) as policy:
             return await self._adviser.check_unused(policy, proposal, winner)
 

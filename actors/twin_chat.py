@@ -220,7 +220,10 @@ class TwinChat:
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
     async def _report_changes(self, exchange: _Exchange, reply: Reply, *, has_command: bool) -> None:
-        """Tell the owner what their message changed in the profile, and what it made private as a precaution."""
+        """Tell the owner what their message changed in the profile, and what it made private as a precaution.
+
+        If the message `has_command`, what that has reported as private is not repeated.
+        """
         reported = exchange.answer.evidence if has_command else ()
         hidden = _find_newly_confidential(exchange, reported)
         is_statement = reply.is_statement and not (has_command or hidden)
@@ -299,11 +302,13 @@ class TwinChat:
         """Build the tools for one message. They search with the rights of its sender."""
 
         async def search_again(query: str) -> AnswerRequest:
+            """Search for another query with the sender's rights, and return the results as a new request."""
             new_search = replace(search, text=query)
             found = await self._retrieve(new_search, fresh)
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 
         async def search_decisions(query: str, at: datetime) -> list[FoundDecision]:
+            """Find the decisions in the sender's projects that held at a time, best match first."""
             return await self._retrieval.search_decisions(search, query, at)
 
         return Toolbox(self._dependencies, search_again, search_decisions)
@@ -326,7 +331,10 @@ class TwinChat:
 
 
 def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | None:
-    """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
+    """Return the command that the generator found in the owner's own words, or None.
+
+    A request for secrecy that the privacy filter found stands even if an LLM misses it.
+    """
     words = _keep_own_words(message)
     if not words:
         return None

@@ -221,7 +221,10 @@ class TwinMemory:
         return [id for id, source in told.sources[project].items() if source.post and source.version > since]
 
     async def has_waiting_text(self) -> bool:
-        """Try to read the waiting messages, and return whether any text is left, so the profile may lack a limit."""
+        """Try to extract the waiting messages, and return whether any is left or an import is running.
+
+        If so, the profile may still lack a limit.
+        """
         is_importing = await self._dependencies.is_importing(self.principal.uid)
         await self.read_ahead_of_queue()
         return is_importing or bool(self.fold.state.unextracted)
@@ -417,7 +420,10 @@ class TwinMemory:
         return self.fold.writing.count_style()
 
     async def profile(self, only: Collection[str] | None = None) -> Profile:
-        """Return the profile, or `only` a `Profile.excerpt`, without waiting for what an LLM has yet to read."""
+        """Return the up-to-date profile, or an excerpt for the IDs in `only`.
+
+        Messages that an LLM has yet to read are queued, and not waited for.
+        """
         await self.refresh()
         if self.fold.state.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
             await self._dependencies.queue_messages(self.principal.uid, self.fold.state.unextracted)
@@ -446,7 +452,10 @@ class TwinMemory:
         return self.fold.state.forgotten_version > version
 
     async def remove_forgotten(self, evidence: Sequence[Evidence]) -> list[Evidence]:
-        """Remove what is forgotten from quotes of the journal, which keeps a file's text and withdrawn values."""
+        """Return the evidence without forgotten events and sentences, and without withdrawn parts of the value summary.
+
+        The journal, from which it is quoted, still has those.
+        """
         await self.catch_up()
         value_ids = {statement.id for statement in self.fold.profile.value_summary}
 

@@ -106,6 +106,7 @@ class _Source(NamedTuple):
 
     @property
     def event_id(self) -> str:
+        """The journal ID of the event that holds the text."""
         return self.evidence.id.partition(":")[0]
 
 
@@ -233,7 +234,10 @@ class CommandRunner:
         return plan_dismissal(self.fold, ids, key, at)
 
     async def _load_sources(self) -> list[_Source]:
-        """Load the owner's texts that a command to forget may cut. Of this message, that is the part before it."""
+        """Load the owner's memories, and this message up to the command, split into sentences that may be forgotten.
+
+        The list is empty for any command but "forget". Raises RetrievalError.
+        """
         if self.command.action != "forget":
             return []
 
@@ -253,7 +257,7 @@ class CommandRunner:
         return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
-        """Return the cosine of the sentences that are closest to the topic, by fingerprint."""
+        """Map each sentence of the memories closest to the command's topic, by fingerprint, to its memory's cosine."""
         if not self.command.topic:
             return {}
         found = await self.retrieval.find_similar(self.command.topic, _MAX_SIMILAR)
@@ -262,7 +266,11 @@ class CommandRunner:
     def _list_candidates(
         self, entries: Sequence[ProfileEntry], sources: Sequence[_Source], similar: dict[str, float]
     ) -> list[CommandTarget]:
-        """List the entries and sentences that the command could apply to, the likeliest first."""
+        """List the command's possible targets, the closest to its topic first or, without one, those just talked about.
+
+        They are the entries, plus the sentences of `sources` for "forget" and the unread ones for "keep private".
+        `similar` holds cosines with the topic, by sentence fingerprint.
+        """
         recent = self._find_recent()
         forgets = self.command.action == "forget"
         later: set[str] = set()
@@ -380,7 +388,7 @@ class CommandRunner:
         )
 
     def _keep_private(self, targets: Sequence[CommandTarget]) -> CommandResult:
-        """Hide the entries and unread sentences, with whatever the command itself states."""
+        """Build the answer and the events that make the targets private, and any entry that the command states."""
         entries = list({entry.id: entry for entry in (*_list_entries(targets), *self._restated)}.values())
         unread = self._cite_unread([target.key for target in targets])
         events = [*self._correct(entries, "private"), *self._withhold_messages()]
@@ -425,14 +433,17 @@ class CommandRunner:
         return CommandResult(Answer(text=_WITHHELD), self._withhold_messages(str(self.turns[-2].id)))
 
     def _withhold_messages(self, *earlier: str) -> list[NewEvent]:
-        """Keep the messages with these IDs out of rooms, and this one, which may repeat them."""
+        """Build the events that keep the messages with these IDs out of rooms, and this one, which may repeat them."""
         own = str(self.message.id)
         return build_correction(self.fold, [*earlier, own], "do_not_use", f"{own}:words", self.message.occurred_at)
 
     async def _forget(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
     ) -> CommandResult:
-        """Forget the targets' sentences everywhere. Other entries of those sentences are kept without their quote."""
+        """Build the answer and the events that forget the targets, their repetitions and the sentences that state them.
+
+        Other entries from those sentences are kept without their quote.
+        """
         claims = {identify_claim(target.entry) for target in targets if target.entry}
         repeated = (target for target in candidates if target.entry and identify_claim(target.entry) in claims)
         sentences = {key for target in (*targets, *repeated) for key in target.sentences}
@@ -478,7 +489,10 @@ class CommandRunner:
         return [id for id, statement in unread.items() if not sentences.isdisjoint(_split_sentences(statement.quote))]
 
     async def _choose(self, keys: Sequence[str] = ()) -> CommandResult:
-        """Record which option of the session's latest advice was picked or, without `keys`, is meant."""
+        """Record that the owner takes an option of the session's latest advice, or ask which if it is not exactly one.
+
+        `keys` are what they picked by number. Without any, the option is read from the message.
+        """
         for turn in reversed(select_events(self.turns, MessageAnswered)):
             offered = turn.answer.pick_list
             if offered and offered.action == "choose":
@@ -520,7 +534,11 @@ class CommandRunner:
     def _retract(
         self, retraction: Forgotten, sentences: Set[str] = frozenset(), claims: Set[object] = frozenset()
     ) -> list[NewEvent]:
-        """Add this message to a retraction, and keep whatever it says besides the command and the forgotten claims."""
+        """Build the events of a retraction, extended to forget this message and its answer too.
+
+        What the message says besides the command is kept, except the `sentences` (fingerprints) and `claims` that are
+        being forgotten.
+        """
         rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
         left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
 
@@ -571,7 +589,7 @@ class CommandRunner:
         return NewEvent(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
 
     def _copy_unread(self, sentence: UnreadSentence, quote: str) -> NewEvent[PreferenceStated]:
-        """List a sentence of this message again, with a `quote` that leaves out the command."""
+        """Build the event that records an unread sentence again, with a `quote` that leaves out the command."""
         event = PreferenceStated(statement=self.fold.statements[sentence.id].replace(quote=quote))
         key = make_copy_key(self.message, sentence.id)
         return NewEvent(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
@@ -646,7 +664,10 @@ def _locate_entry(entry: ProfileEntry, sources: Sequence[_Source], sentences: Se
 
 
 def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[list[str], list[Remainder]]:
-    """Return the events to retract and what is left of them. A piece of a file stays if it says anything else."""
+    """Return the IDs of the events that have a sentence with one of these fingerprints, and their remaining text.
+
+    A piece of a file is not listed if it says anything else.
+    """
     events: dict[str, list[_Source]] = defaultdict(list)
     for source in sources:
         events[source.event_id].append(source)
@@ -675,7 +696,10 @@ def _list_entries(targets: Iterable[CommandTarget]) -> list[ProfileEntry]:
 
 
 def _name_targets(targets: Sequence[CommandTarget]) -> dict[str, CommandTarget]:
-    """Describe the entries, and quote the sentences that no entry stands for. Each name has its first target."""
+    """Key the targets by the name to show: an entry's description, or a quoted sentence that no entry stands for.
+
+    Of targets with the same name, the first is kept.
+    """
     covered = {key for target in targets if target.entry for key in target.sentences}
     named: dict[str, CommandTarget] = {}
     for target in targets:

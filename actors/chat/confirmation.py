@@ -95,7 +95,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
-    """Return the current entries for which a new one stands in."""
+    """Return the current entries to which a newly recorded one is an exception for a project, occasion or period."""
     narrow = [entry for entry in recorded.entries if entry.is_narrow and not entry.superseded_at]
     return [old for old in profile.current if any(stands_in(new, old) for new in narrow)]
 
@@ -177,7 +177,7 @@ def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
 
 
 def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEntry, ...]:
-    """Return the new entries, then those that they ended."""
+    """Describe the entries that a message recorded, then those that they ended, for its answer."""
     return tuple(
         RecordedEntry(
             id=entry.id,
@@ -234,7 +234,10 @@ def _list_times(value: Availability, window: Interval, timezone: str) -> list[In
 
 
 async def warn_of_conflicts(person: str, entries: Sequence[ProfileEntry], dependencies: TwinDependencies) -> Answer:
-    """Describe the conflicts that new entries cause, with a link to each room."""
+    """Describe the conflicts between new entries and rooms' results, with links. They then count as told.
+
+    The answer is empty if there are none, or if the lookup fails.
+    """
     ids = {entry.id for entry in entries if may_cause_conflict(entry.value)}
     results: Sequence[ToolResult] = ()
     if ids:

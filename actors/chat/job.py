@@ -53,6 +53,7 @@ class _LlmAnswerer:
         sent: list[str] = []
 
         async def pass_on(text: str) -> None:
+            """Forward a piece of the answer to `sink`, and note that it was sent."""
             sent.append(text)
             await sink(text)
 
@@ -83,6 +84,7 @@ class _LlmAnswerer:
 
 
 async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
+    """Stream the LLM's answer to `sink` and return it, using about `evidence_tokens` of evidence. Raises LlmError."""
     return await LlmAnswerGenerator(model, evidence_tokens).answer(request, sink)
 
 

@@ -114,6 +114,7 @@ class LlmAnswerGenerator:
         """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no pasted text."""
 
         def read(detected: DetectedCommand) -> Command | None:
+            """Return the detected command, if any. Raises ValueError if its quotes are not in the message."""
             command = detected.command
             if command is None:
                 return None
@@ -148,6 +149,7 @@ async def select_with_llm(
     prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
 
     def read(selected: SelectedTargets) -> Selection:
+        """Resolve the selected numbers to their targets. Raises ValueError for an unknown number."""
         require_numbers(selected.ids, numbered, "candidate")
         return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
 
@@ -172,7 +174,10 @@ class _CheckedOutput:
         self.sent = ""  # `_text`, and the first words of the next sentence
 
     async def read(self, pieces: AsyncIterator[str]) -> ValueError | None:
-        """Read the whole output, and return what is wrong with it, if anything. Nothing is passed on after that."""
+        """Stream the model's output to the sink while checking it. Return its first fault, or None if it is valid.
+
+        After a fault, the rest is only collected in `raw`.
+        """
         try:
             async for piece in pieces:
                 await self._feed(piece)
@@ -236,7 +241,10 @@ class _CheckedOutput:
         self._text = self.sent
 
     async def _send(self, text: str) -> None:
-        """Pass on what is new in `text`, which is the whole answer so far."""
+        """Send the sink what is new in `text`, the whole answer so far, unless it is tagged [command] or [tools].
+
+        Raises ValueError if the answer is JSON.
+        """
         text = text.lstrip()
         if text.startswith(("{", "```json")):
             raise ValueError("answer in plain sentences, not in JSON")
@@ -245,7 +253,7 @@ class _CheckedOutput:
             self.sent = text
 
     def _may_be_copied(self, opening: str) -> bool:
-        """Whether a sentence that begins like this may yet need its author's name in front."""
+        """Whether somebody else's sentence starts with these words, so they may yet need their author in front."""
         words = normalise_text(opening).strip()
         return any(sentence.lstrip().startswith(words) for sentence in self._foreign)
 
@@ -279,7 +287,10 @@ class _CheckedOutput:
             self._links.append(item.result.link)
 
     def _attribute(self, sentence: str) -> str:
-        """Name the author of a sentence that is copied word for word from somebody else."""
+        """Turn a sentence that is copied from somebody else into a quotation with its author, and cite it.
+
+        Any other sentence is returned unchanged.
+        """
         source = self._foreign.get(normalise_text(sentence))
         if source is None:
             return sentence

@@ -39,7 +39,7 @@ class SharedContext:
         self._dependencies = dependencies
 
     async def search(self, project: str, query: str, limit: int) -> tuple[list[Evidence], bool]:
-        """Return up to `limit` keyword matches, best first, or all texts if there are few; and whether that is so."""
+        """Return a project's best `limit` keyword matches and False or, if it has few texts, all of them and True."""
         few = max(_SMALL_PROJECT_TEXTS, limit)
         found = await self._find(TextQuery(project, "all", few + 1, query))
         is_all = len(found) <= few
@@ -68,7 +68,10 @@ class SharedContext:
         return await self._cite_texts(sorted(found, key=lambda text: text.stored.version))
 
     async def search_posts(self, policy: DisclosurePolicy, topic: str) -> list[Source]:
-        """Return the paragraphs of the person's texts that their twin may repeat: the best matches, then the newest."""
+        """Return up to 20 paragraphs that the person shared with the project: the best matches, then the newest.
+
+        Those with a withheld sentence are left out, and all are if the policy forbids repeating posts.
+        """
         if not policy.may_repeat_posts:
             return []
 
@@ -149,7 +152,10 @@ class SharedContext:
         )
 
     def _attribute_passage(self, passage: PassageShared) -> tuple[Authorship, str | None]:
-        """Return authorship and speaker as this twin sees them. Of a quotation, only the uploader is known."""
+        """Return whether a passage is the person's own, another's or of unknown origin, and its speaker (None if own).
+
+        If the author is unknown, as of a quotation, the uploader is given as the speaker.
+        """
         if passage.speaker is None:
             return "unknown", passage.person
         if passage.speaker == passage.person == self._person:
@@ -158,14 +164,17 @@ class SharedContext:
 
 
 def _find_person(text: ProjectText) -> str | None:
-    """Return the ID of a message's author, or of a passage's uploader."""
+    """Return the ID of a message's author, or of a passage's uploader. None for a note or a planner's message."""
     if isinstance(text, PassageShared):
         return text.person
     return text.by if isinstance(text, MessagePosted) else None
 
 
 async def search_shared_documents(journal: ChatJournal, project: str, query: str, limit: int) -> list[ContextSource]:
-    """Return up to `limit` passages, oldest first: the best matches, then the newest. Raises SyncError."""
+    """Pick up to `limit` passages of a project's shared files: the best matches, then the newest. Raises SyncError.
+
+    They are returned oldest first, without withheld sentences.
+    """
     found = await journal.search_texts(TextQuery(project, "passages", limit, query))
     sources = []
     for match in sorted(found, key=lambda match: (match.stored.occurred_at, match.stored.version)):
@@ -177,7 +186,10 @@ async def search_shared_documents(journal: ChatJournal, project: str, query: str
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:
-    """Yield the paragraphs that can be quoted alone. A bare "No" would seem to answer whatever is asked next."""
+    """Yield a project text's paragraphs as sources to quote, except those with credentials.
+
+    A message with fewer than two keywords yields none: a bare "No" would seem to answer whatever is asked next.
+    """
     if isinstance(text.event, MessagePosted) and len(extract_terms(text.event.text)) < _MIN_MESSAGE_TERMS:
         return
     for at, paragraph in enumerate(_split_paragraphs(text.event.text)):

@@ -151,6 +151,7 @@ def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
     ranks = request.entry_ranks
 
     def rank(entry: ProfileEntry) -> tuple[bool, float, bool]:
+        """Return a sort key: current allergies, diets and access needs, then retrieval rank, then hard limits."""
         is_vital = entry.superseded_at is None and entry.value.type in ("allergy", "diet", "access_need")
         return not is_vital, ranks.get(entry.id, float("inf")), not entry.value.is_hard
 
@@ -206,6 +207,7 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
             series[title, appointment.busy.unsure].append(appointment)
 
     def is_retrieved(dates: Sequence[KnownBusy]) -> bool:
+        """Whether the search for this message found any of these appointments."""
         return any(appointment.evidence_id in request.entry_ranks for appointment in dates)
 
     ranked = sorted(series.values(), key=is_retrieved, reverse=True)

@@ -38,7 +38,7 @@ def build_forgetting_events(message: StoredEvent[MessageSent], forgotten: Forgot
 
 
 def build_edit_event(message: NewEvent[MessageSent], replaced: Sequence[str]) -> NewEvent[Forgotten]:
-    """Forget the events of an edited message's earlier versions for good."""
+    """Build the event that forgets for good an edited message's earlier versions, whose journal IDs are `replaced`."""
     event = Forgotten(ids=tuple(replaced), awaits_erasure=True)
     return NewEvent(stream=message.stream, key=f"edited:{message.id}", occurred_at=message.occurred_at, event=event)
 
@@ -46,7 +46,7 @@ def build_edit_event(message: NewEvent[MessageSent], replaced: Sequence[str]) ->
 def preview_events(
     fold: ProfileFold, message: StoredEvent, new_events: Iterable[NewEvent]
 ) -> tuple[ProfileFold, list[StoredEvent]]:
-    """Return a copy of the fold as it will be once `new_events` are committed, and their events."""
+    """Apply the `new_events` of the message's stream to a copy of the fold. Return it, and them as if stored."""
     own = (new for new in new_events if new.stream == message.stream)
     events = [
         new.to_stored(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
@@ -64,7 +64,7 @@ def preview_events(
 
 
 async def load_restored(events: Sequence[StoredEvent], journal: ChatJournal) -> list[StoredEvent]:
-    """Load the earlier events of the same stream that these events bring back."""
+    """Load the forgotten events that any undo among `events` restores, with the corrections of restored entries."""
     restored: list[StoredEvent] = []
     for undo in select(events, Forgotten, Retracted):
         for event_id in undo.event.restores:

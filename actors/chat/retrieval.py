@@ -96,7 +96,7 @@ class Retrieved:
     threads: dict[str, str] = field(default_factory=dict[str, str])
 
     def register(self, memory: Memory) -> Evidence:
-        """Convert a memory to evidence, and keep the metadata that evidence has no field for."""
+        """Convert a memory to evidence, and note its privacy and conversation title in `private` and `threads`."""
         evidence = cite_memory(memory)
         if memory.metadata.get("private"):
             self.private.add(evidence.id)
@@ -124,7 +124,7 @@ class Retrieval:
         self._indexed_early: set[str] = set()  # journal IDs that the index got before the store
 
     async def load_namespace(self) -> Namespace:
-        """Return the index, which is built on first use. Raises `RetrievalError`."""
+        """Return the keyword index of the person's memories, which is built on first use. Raises `RetrievalError`."""
         async with self._indexing:
             if self._namespace is None:
                 uid = self._principal.uid
@@ -188,7 +188,10 @@ class Retrieval:
         return stored is not None and stored.text == new.text
 
     async def gather(self, request: RetrievalRequest) -> Retrieved:
-        """Query all sources at once. One that is unavailable is named in `missing`."""
+        """Retrieve the turns, memories, graph facts, decisions and project texts for a message, all at once.
+
+        A source that is unavailable is named in `missing`.
+        """
         started = time.perf_counter()
 
         # Separate results keep the order independent of timing.

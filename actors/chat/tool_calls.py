@@ -44,7 +44,7 @@ async def run_tool_round(
 
 
 def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
-    """Return the call that a button makes. Raises ValueError if the tool is unknown, or an argument is invalid."""
+    """Parse a tool's name and arguments, as a button in the chat sends them. Raises ValueError if either is invalid."""
     by_name = {tool.get_name(): tool for tool in OWNER_TOOLS}
     if name not in by_name:
         raise ValueError(f"there is no such tool; use one of {', '.join(by_name)}")

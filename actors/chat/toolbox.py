@@ -89,7 +89,10 @@ class Toolbox:
     async def _read_or_explain(
         self, tool: Tool, request: AnswerRequest, *, in_full: bool = False
     ) -> Sequence[ToolResult]:
-        """Run a tool, or return a result that says why it is forbidden or has failed."""
+        """Run a tool, or return a result that says why it is forbidden or has failed.
+
+        With `in_full`, a report on a room includes what was said there.
+        """
         if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):
             return [ToolResult(request.not_shared)]
 

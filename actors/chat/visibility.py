@@ -177,6 +177,7 @@ def _is_covered(text: Evidence, others: Iterable[Evidence]) -> bool:
         return False
 
     def is_quoted(sentence: str) -> bool:
+        """Whether another text from the same place in the file has this sentence."""
         return any(sentence in quote for quote in same_place)
 
     return all(map(is_quoted, split_quotable(text.quote)))

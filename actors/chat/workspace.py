@@ -36,6 +36,7 @@ class CheckCalendar(Tool):
 
     @model_validator(mode="after")
     def _check_period(self) -> Self:
+        """Reject a period that is reversed, longer than 31 days or in an implausible year."""
         if not 0 <= (self.last_day - self.first_day).days < _MAX_DAYS or not 1900 < self.last_day.year < 3000:
             raise ValueError(f"give 1 to {_MAX_DAYS} days, the earlier day first")
         return self

@@ -112,7 +112,10 @@ def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> 
 
 
 def present_option(option: MatchOption, request: MatchRequest) -> dict[str, object]:
-    """Prepare an option for a prompt. An amount that may be no price is left to its words, which say what it is."""
+    """Return the fields that an LLM sees of an option, or of the mediator's proposal if the option stands for that.
+
+    An amount that may be no price is left to the option's words, which say what it is.
+    """
     if option.is_wording and request.check and (proposal := request.check.proposal):
         return {"proposal": proposal.wording, "chooses": {choice.issue: choice.label for choice in proposal.choices}}
 
@@ -266,6 +269,7 @@ def _take_closest(
     wanted = collect_stems(topic)
 
     def measure_closeness(source: PromptEvidence) -> int:
+        """Count the stems that a source shares with the topic, plus one for an entry whose quote was retrieved."""
         was_retrieved = source.entry is not None and source.entry.quote in retrieved
         return len(wanted & collect_stems(" ".join(map(str, source.fields.values())))) + was_retrieved
 
@@ -280,8 +284,10 @@ def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[Promp
 
 
 def _format_day(moment: datetime, timezone: str) -> str:
+    """Format a moment's day in a time zone, as in "Mon 2026-06-01"."""
     return f"{moment.astimezone(load_zone(timezone)):%a %Y-%m-%d}"
 
 
 def _format_time(moment: datetime, timezone: str) -> str:
+    """Format a moment in a time zone, as in "Mon 2026-06-01 09:30"."""
     return f"{moment.astimezone(load_zone(timezone)):%a %Y-%m-%d %H:%M}"

@@ -32,6 +32,7 @@ class _LlmMatcher:
     model: ChatModel
 
     async def match(self, request: MatchRequest) -> MatchResult:
+        """Have the LLM rate each option for the person, and check it against their hard limits. Raises LlmError."""
         return await MATCH.run(self.model, request)
 
 

@@ -85,10 +85,10 @@ class _Screened(NamedTuple):
 
 
 async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen = screen_option) -> MatchResult:
-    """Rate each option and check its limits. A call's LlmError is raised once all have ended.
+    """Have the LLM rate each option and check its limits, in batches. An LlmError is raised once all have ended.
 
     Args:
-        screen: With arithmetic, it limits what the LLM may decide.
+        screen: Checks limits in code first, by default against the tables. The LLM cannot freely overrule it.
     """
     options = await run_scoring(lambda: [_screen(request, option, screen) for option in request.options])
     batches = [options] if request.plan_title or request.check else batched(options, BATCH_SIZE)
@@ -96,7 +96,7 @@ async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen 
 
 
 def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Screened:
-    """Check an option by arithmetic, and screen the limits that this leaves open, before the LLM judges it."""
+    """Check an option's limits before the LLM does: times and amounts by arithmetic, the rest by `screen`."""
     typed = assess_typed(request, option)
     if option.is_wording:  # It may name a time that arithmetic does not see.
         times = {limit.id for limit in request.profile.limits if isinstance(limit.value, Availability)}
@@ -142,7 +142,10 @@ async def _judge_or_split(
 
 
 async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:
-    """Judge a batch of options in one LLM call, or by arithmetic alone if the LLM would have nothing to go on."""
+    """Judge a batch of options in one LLM call, or by arithmetic alone if the LLM would have nothing to go on.
+
+    `share` scales the prompt's budgets for evidence and debate.
+    """
     options = [screened.option for screened in batch]
     evidence = number_items(await run_scoring(select_evidence, request, options, share))
     citable = [source for source in evidence.values() if source.ids]
@@ -230,7 +233,11 @@ class _AnswerReader:
             yield build_check(entry, screened.option.candidate, self._reconcile(entry, status, table.status, screened))
 
     def _reconcile(self, entry: ProfileEntry, judged: LimitStatus, table: LimitStatus, screened: _Screened) -> Finding:
-        """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
+        """Combine the LLM's status for a limit (`judged`) with that of the lookup tables into the final finding.
+
+        The LLM may always be stricter. Where it is more lenient about a veto or a suspected allergen, the finding is
+        usually "disputed" or "unknown", so that the person is asked.
+        """
         value = entry.value
         candidate = screened.option.candidate
         is_confirmed = entry.status == "confirmed"
@@ -251,7 +258,10 @@ class _AnswerReader:
     def _check_passages(
         self, screened: _Screened, judgements: Sequence[Judgement], checks: Sequence[LimitCheck]
     ) -> list[LimitCheck]:
-        """Check the limits that only a passage states. One that repeats a failed limit adds nothing."""
+        """Return a check for each passage in which the LLM found a limit that the option breaks or may break.
+
+        A passage that only repeats a limit which is not met in `checks` is skipped.
+        """
         failed = {check.evidence_id for check in checks if check.status != "met"}
         entries = [source.entry for source in self._evidence.values() if source.entry]
         known = [entry.quote for entry in entries if entry.id in failed]
@@ -298,7 +308,10 @@ class _AnswerReader:
         )
 
     def _add_arithmetic(self, judged: Estimate, screened: _Screened) -> Estimate | None:
-        """Add how well the option's time suits the person. A mere guess gives way to that, and rates no bare time."""
+        """Combine the LLM's estimate with code's estimate of how well the option's time suits the person.
+
+        A mere guess of the LLM gives way to the latter. Return None if a bare time has only a guess.
+        """
         timed = screened.typed.estimate
         if timed and screened.option.goal == "give_up":
             timed = timed.mirror()

@@ -33,7 +33,10 @@ class OccasionFits(Value):
 
 
 async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel | None) -> Fits:
-    """Ask the LLM about the person's occasions. The result is empty if there are none, or if no LLM answers."""
+    """Ask the LLM whether a question is about each occasion, such as "lunch", to which an entry is restricted.
+
+    The result is empty if there are no such entries, or if no LLM answers.
+    """
     occasions: set[str] = set()
     for entry in profile.current:
         if entry.scope.occasion and entry.scope.project in (None, proposal.project) and not entry.unused:
@@ -59,6 +62,7 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQue
     numbered = dict(enumerate(occasions, 1))
 
     def read(answer: OccasionFits) -> Fits:
+        """Map each occasion to whether it applies to the question and its options. Raises ValueError if invalid."""
         if sorted(fit.occasion for fit in answer.fits) != list(numbered):
             raise ValueError("answer once for each number of `occasions`")
 

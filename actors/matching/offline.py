@@ -79,7 +79,10 @@ class _Subject(NamedTuple):
 
 
 def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
-    """Return an estimate for each entry that is about the option. Times are rated by arithmetic, not here."""
+    """Return an estimate from each taste, opinion or skill that names the option or, failing that, its kind.
+
+    An option that is only a time gets none: times are rated by arithmetic.
+    """
     if is_only_a_time(option):
         return []
 
@@ -106,7 +109,10 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
 
 
 def _may_concern(value: ProfileValue, cues: frozenset[str]) -> bool:
-    """Whether a value can rate an option with these cues. Most entries of a large profile need no closer look."""
+    """Whether a value is a skill, a comparison, or a view that shares a word or term with an option's `cues`.
+
+    This is a quick filter: most entries of a large profile need no closer look.
+    """
     if isinstance(value, Preference):
         return bool(value.over or cues & _collect_cues(value.subject))
     if isinstance(value, Opinion):
@@ -144,7 +150,10 @@ def _derive_preferences(value: ProfileValue) -> list[Preference]:
 
 
 def _reduce_to_field(preference: Preference) -> Preference:
-    """Read "photos on the profile" as "photos", so that it does not become a second option."""
+    """Return a preference about a profile field with only the field as its subject, and any other unchanged.
+
+    "Photos on the profile" becomes "photos", so that it does not become a second option.
+    """
     subject = preference.subject
     tables = load_tables()
     if not PROFILE_STEMS & collect_stems(subject):
@@ -179,7 +188,10 @@ def _measure_fit(subject: _Subject, option: MatchOption) -> float:
 
 @lru_cache(maxsize=4096)
 def _compare(subject: str, option: str, *, is_task: bool) -> float:
-    """Return how far a view of `subject` carries over to an option's text, from 0 (unrelated) to 1 (the same)."""
+    """Return how far a view of `subject` carries over to an option's text, from 0 (unrelated) to 1 (the same).
+
+    If the option `is_task`, words inside a sentence and related kinds of work count too.
+    """
     wanted = read_label(subject)
     offered = read_label(option)
     terms = wanted.terms - {"food", "anything"} or wanted.terms
@@ -238,9 +250,10 @@ def _reduce(statement: str) -> list[str]:
 
 
 def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
-    """Build the estimate that an entry gives an option: stated if it fits well, and otherwise inferred.
+    """Build the estimate that an entry gives an option: stated if its `fit` is above a half, and otherwise inferred.
 
-    Nothing here can tell whether a condition holds, so an entry with one only fits partly.
+    `weight` runs from -1 (against) to 1 (for). Nothing here can tell whether a condition holds, so an entry with one
+    only fits partly.
     """
     value = entry.value
     reason = value.explain_score(1 if isinstance(value, Opinion) and not _derive_preferences(value) else weight)

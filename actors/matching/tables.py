@@ -65,7 +65,7 @@ def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
 
 
 def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
-    """Check one option against the limits that arithmetic left open."""
+    """Check an option against the limits in `entries` by the lookup tables, noting allergies that it may trigger."""
     checker = _Checker(request, option)
     return Screening(
         checks=tuple(map(checker.check, entries)),
@@ -297,7 +297,10 @@ class _Checker:
         return "met" if recognised and all(self._is_fully_listed(part, name) for part in open_parts) else "unknown"
 
     def _contains(self, part: LabelPart, name: str, *, allergy: bool = False) -> bool:
-        """Whether a part of the label surely has a substance, also within a mixed group such as "seafood"."""
+        """Whether a part of the label surely has a substance, also within a mixed group such as "seafood".
+
+        Unspecified "nuts" count as every kind of nut only for an `allergy`.
+        """
         written = " ".join((*part.phrase.unrecognised, *part.phrase.terms)).split()
         if name in part.contents.certain or (name not in self._tables.sections and set(name.split()) <= set(written)):
             return True
@@ -379,7 +382,10 @@ class _Checker:
         return capacity.unit == "hours" and minutes <= 60 * capacity.amount
 
     def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitCheck:
-        """Check a price limit within its category. An outing without a price leaves the limit unknown."""
+        """Check the option's price against a limit. The limit is met if the option is clearly outside its category.
+
+        An outing without a price leaves it unknown.
+        """
         candidate = self._option.candidate
         finding = limit.check_price(candidate, self._group_size)
         scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
@@ -476,7 +482,10 @@ class _Checker:
 
 
 def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:
-    """Look up the name of something to avoid. It may list several things, and is exact if the option repeats it."""
+    """Resolve the name of something to avoid, which may list several things, to terms of the tables or plain names.
+
+    A term that lost a qualifier ("unripe banana") is marked inexact, unless `option_text` repeats the whole name.
+    """
     tables = load_tables()
     if term := tables.terms.get(normalise(name)) or tables.terms.get(normalise(translate_food(name))):
         return [_Substance(term)]
@@ -494,4 +503,5 @@ def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:
 
 
 def _find_worst_status(statuses: Iterable[LimitStatus]) -> LimitStatus:
+    """Return "violated" if any status is, else "unknown" if any is, else "met"."""
     return max(statuses, key=_SEVERITY.index, default="met")

@@ -45,6 +45,7 @@ def list_competing(
     occasions = _find_occasions(bookings, proposal)
 
     def competes(appointment: KnownBusy) -> bool:
+        """Whether an appointment is not the room's own event, its occasion, or a later booking of the same time."""
         if appointment.uid in own_uids or appointment.evidence_id in occasions:
             return False
         return not (appointment.evidence_id in later and any(slot.overlaps(appointment.busy) for slot in own_slots))
@@ -53,7 +54,10 @@ def list_competing(
 
 
 def _find_occasions(bookings: Mapping[str, Booking], proposal: RoomQuestion) -> set[str]:
-    """Return the IDs of the project's bookings of which every time that the room could choose is a part."""
+    """Return the IDs of the project's bookings that include every time that the room could choose.
+
+    The room then decides a detail of that occasion, such as a dinner during a booked trip.
+    """
     related = {id: booking for id, booking in bookings.items() if booking.project == proposal.project and booking.slots}
     times = _list_times(proposal) if related else []
     if not times:
@@ -62,7 +66,7 @@ def _find_occasions(bookings: Mapping[str, Booking], proposal: RoomQuestion) -> 
 
 
 def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> dict[str, Booking]:
-    """Return the bookings of work that count in a room: not its own, nor what it or a later one replaces."""
+    """Return the person's work bookings from other rooms, except those that this room or a later booking replaces."""
     precedents = proposal.project_context.precedents
     revisited = [precedent for precedent in precedents if precedent.is_revisited and not precedent.is_protected]
     replaced = {proposal.room, *proposal.list_replaced(revisited)}

@@ -89,6 +89,7 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
     after = before.replace(entries=resolve_entries(statements, fold.state.read_at))
 
     def is_as_strict(new: ProfileEntry, old: ProfileEntry) -> bool:
+        """Whether a limit lasts at least as long after the confirmation as before, and has no more exceptions."""
         lasts = new.valid_until is None or (old.valid_until is not None and old.valid_until <= new.valid_until)
         has_new_exception = len(list_stand_ins(new, after)) > len(list_stand_ins(old, before))
         return lasts and not has_new_exception
@@ -273,6 +274,7 @@ def drop_forgotten_turns(
     forgotten_versions = {turn.event.message_id: turn.version for turn in turns if str(turn.id) in forgotten}
 
     def may_repeat(turn: StoredEvent[ChatTurn]) -> bool:
+        """Whether an answer cites forgotten or withheld text, or cites nothing and precedes a forgotten turn."""
         if not isinstance(turn.event, MessageAnswered):
             return False
         cited = turn.event.answer.evidence

@@ -91,18 +91,22 @@ class DisclosurePolicy:
 
     @cached_property
     def unused(self) -> tuple[ProfileEntry, ...]:
-        """The entries of which the person said "do not use this", and what they had said alike but was read later."""
+        """The entries that the person switched off with "do not use this", and earlier statements of the same."""
         entries = self.whole.entries
         since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
 
         def was_switched_off_later(entry: ProfileEntry) -> bool:
+            """Whether the person switched off the same claim after they had stated this entry."""
             return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
 
         return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
 
     @cached_property
     def profile(self) -> Profile:
-        """The profile for sealed ballots and checks. It has every audience, so no words may be written from it."""
+        """The profile for sealed ballots and checks: what applies here, without unused entries or secret choices.
+
+        It has entries of every audience, so no words may be written from it.
+        """
         profile = self.whole
         state = self._fold.state
         unused = {entry.id for entry in self.unused}
@@ -165,6 +169,7 @@ class DisclosurePolicy:
         """Return the mode and each audience's wordings, for the person alone."""
 
         def list_wordings(audience: Audience) -> tuple[Source, ...]:
+            """List the ID and wording of each entry that has exactly this audience."""
             return tuple(Source(id=entry.id, text=entry.wording) for entry in self.list_entries(audience))
 
         return DisclosureOut(
@@ -191,7 +196,10 @@ def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
 def find_restricted(
     fold: ProfileFold, project: str, posts: Mapping[str, str], withheld: frozenset[str]
 ) -> DisclosureWithdrawn:
-    """Return what has to leave a project's rooms. `posts` are the texts, by ID, that may have `withheld` sentences."""
+    """Find the entries and posts that went further in a project's rooms than is now allowed, and their new reach.
+
+    `posts` are texts by ID, which are checked for sentences whose fingerprints are `withheld`.
+    """
     policy = DisclosurePolicy(fold, project)
     forgotten = fold.state.forgotten
     entries = {entry.id: entry for entry in policy.whole.entries}
@@ -217,7 +225,10 @@ def find_restricted(
 def build_withdrawal_events(
     fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent], at: datetime
 ) -> list[NewEvent]:
-    """Build the twin's event and then each room's, to be appended together, from the `disclosures` of what is lost."""
+    """Build the events that take `lost` entries and posts back: the twin's, then one for each room that has any.
+
+    The earlier `disclosures` tell which rooms those are. The events must be appended together.
+    """
     held: dict[str, dict[str, Reach]] = defaultdict(dict)  # by source and room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
         if isinstance(event, Disclosed) and event.record.project == lost.project:

@@ -295,6 +295,7 @@ class ProfileFold:
         """
 
         def is_in(span: Span | None, documents: Collection[str]) -> bool:
+            """Whether a span lies in one of the files with these hashes. False without a span."""
             return span is not None and span.document in documents
 
         keys: set[str] = set()
@@ -322,6 +323,7 @@ class ProfileFold:
         """Build a profile from the records whose journal IDs are visible, without value summary or unread text."""
 
         def select[T](items: Mapping[str, T]) -> dict[str, T]:
+            """Keep the records whose journal IDs are visible."""
             return {entry_id: item for entry_id, item in items.items() if is_visible(entry_id)}
 
         state = self.state
@@ -573,7 +575,10 @@ class ProfileFold:
         )
 
     def _confide(self, transaction: str, cause: StoredEvent | None = None) -> None:
-        """Make a message's entries confidential, also those still to come. With a `cause`, no event says so yet."""
+        """Make the entries of a message's transaction confidential, also those still to be extracted.
+
+        If a message is given as the `cause`, also note that a `Confided` event has yet to be journaled.
+        """
         self.state.confidential_transactions |= {transaction}
         for entry_id in self.state.stated_in.get(transaction, ()):
             self._make_confidential(entry_id)
@@ -654,10 +659,12 @@ class ProfileFold:
         self.state.read_at = max(self.state.read_at or now, now)
 
     def _is_confidential(self, entry_id: str) -> bool:
+        """Whether the statement with this ID exists, and is marked both private and confidential."""
         statement = self.statements.get(entry_id)
         return statement is not None and statement.private and statement.confidential
 
     def _make_confidential(self, entry_id: str) -> None:
+        """Mark the statement with this ID as private and confidential, if it exists."""
         if statement := self.statements.get(entry_id):
             self.state.statements[entry_id] = statement.make_private(confidential=True)
 

@@ -86,7 +86,10 @@ def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:
 
 
 def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: ProfileEntry | None) -> set[str]:
-    """Find the entries to end explicitly, so that they do not come back if their replacement is deleted."""
+    """Return the IDs of the entries that a form ends: the edited `target`, and form entries on the same thing.
+
+    They are ended explicitly, so that they do not come back if their replacement is deleted.
+    """
     undated = {new.key: new for new in statements if new.valid_until is None and not new.begins_later}
     replaced: set[str] = set()
     for entry in fold.profile.current:
@@ -110,7 +113,7 @@ def _build_event(fold: ProfileFold, statement: Statement, key: str) -> NewEvent:
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:
-    """Return what makes two statements of a form the same, whenever they were saved."""
+    """Return a key that is equal for statements with the same content, audience and validity, whenever saved."""
     reach = _get_explicit_start(statement), statement.valid_until, statement.scope, statement.unused
     return statement.value, statement.reason, statement.audience, statement.wording, reach
 

@@ -276,7 +276,7 @@ def cite_memory(memory: Memory) -> Evidence:
 
 
 def as_stored(person: str, new: NewMemory) -> Memory:
-    """Return a memory as the store will return it."""
+    """Convert a new memory to the form, with ID and metadata, in which the store will return it. Nothing is written."""
     part = new.extra.get("part", 0)
     fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})
     return Memory(

@@ -8,7 +8,11 @@ from parley.text.words import load_given_names, split_words
 
 
 def is_releasable(statement: Statement) -> bool:
-    """Return whether a `self` statement is a plain taste, skill or opinion that the privacy filter has not flagged."""
+    """Return whether a statement that nobody else may hear yet is harmless enough for the group.
+
+    That is a skill, or a taste or opinion with no condition and about no person, unless it is private or an LLM chose
+    its audience.
+    """
     if statement.origin == "llm" or statement.audience != "self" or statement.private:
         return False
     value = statement.value
@@ -18,7 +22,7 @@ def is_releasable(statement: Statement) -> bool:
 
 
 def release_plain_view(statement: Statement) -> Statement:
-    """Let the group hear a statement from a form or a chat, if it is releasable."""
+    """Return the statement with the audience "group" if it is a harmless taste, skill or opinion, else unchanged."""
     return statement.replace(audience="group") if is_releasable(statement) else statement
 
 

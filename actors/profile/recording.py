@@ -50,7 +50,7 @@ class Recorder:
         self._last_report: StoredEvent | None = None
 
     def list_unread(self, event_ids: Sequence[str]) -> list[str]:
-        """Return those of these events that are pending or were set aside."""
+        """Return those of these event IDs whose text still awaits extraction, or was set aside as unreadable."""
         unread = {*self._fold.state.unextracted, *self._fold.state.set_aside}
         return [id for id in event_ids if id in unread]
 
@@ -111,11 +111,12 @@ class Recorder:
 
     @property
     def _author(self) -> Author:
+        """The person as the extractor sees them: ID, names and time zone."""
         person = self._person
         return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
     def _select_known_to_project(self, entries: Sequence[ProfileEntry], project: str | None) -> list[ProfileEntry]:
-        """Keep the entries that a project's members may know.
+        """Keep the non-private entries that come from posts to a project, or that the twin may say there unasked.
 
         Others write a post's context and may read the result, so a post is extracted with only these.
         """
@@ -177,11 +178,14 @@ class Recorder:
         return [NewEvent(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
 
     def _list_statement_ids(self, name: str, count: int) -> list[str]:
-        """Derive the journal IDs of the `count` statements that were recorded under a message's name."""
+        """Derive the journal IDs of a message's `count` statements. `name` is its ID, with a suffix if set aside."""
         return [str(derive_event_id(self._stream, _make_statement_key(name, number))) for number in range(count)]
 
     async def retract_unposted(self, fence: Fence) -> list[StoredEvent]:
-        """Tell the projections which entries have gone with their posts, and return that event. Raises Fenced."""
+        """Journal a retraction of the entries whose posts were withdrawn, and return it. Raises Fenced.
+
+        The projections then drop those entries too.
+        """
         transaction = new_transaction()
         now = self._dependencies.clock.now()
         event = Retracted(ids=tuple(sorted(self._fold.state.unposted)))
@@ -189,7 +193,10 @@ class Recorder:
         return await self._journal.append([new], transaction, fence=fence)
 
     async def report(self, event_id: str) -> ProfileUpdate:
-        """Return what was recorded from an event. The result is empty if the event was never extracted."""
+        """Return what the extraction of a message, post or choice changed in the profile, and what it cost.
+
+        If it has not been extracted, the result says only whether it is still waiting.
+        """
         key = _make_report_key(event_id)
         last = self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
@@ -287,8 +294,10 @@ def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:
 
 
 def _make_report_key(event_id: str) -> str:
+    """Return the journal key of the `ExtractionFinished` event for a message, post or choice."""
     return f"extraction:{event_id}"
 
 
 def _make_statement_key(event_id: str, number: int) -> str:
+    """Return the journal key of the statement with this index among those extracted from an event."""
     return f"preference:{event_id}:{number}"

@@ -14,7 +14,10 @@ from parley.profile.entries import Statement
 def merge_readings(
     old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
 ) -> tuple[list[Statement], list[str]]:
-    """Return the statements to add for one text, and the IDs of its `old` ones to retract, except `corrected` ones."""
+    """Compare a text's newly `found` statements with its `old` ones. Return those to add, and the IDs to retract.
+
+    Entries that the person has `corrected` stay. A new statement is as private as the old ones from its place.
+    """
     entries = [statement for statement in old.values() if not statement.is_unread]
     new = []
     for statement in found:
@@ -42,6 +45,7 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
     """
 
     def list_similar(statements: Iterable[Statement]) -> list[str]:
+        """List the keys of the values that have the entry's type and place in the text, except soft limits."""
         overlapping = (statement.value for statement in statements if spans_overlap(statement.span, entry.span))
         return [value.key for value in overlapping if type(value) is type(entry.value) and not value.is_soft_limit]
 
@@ -52,7 +56,10 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
 
 
 def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
-    """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
+    """Yield the events that make known entries private if they give away an older secret in `found`.
+
+    Entries that the person has entered or corrected themselves are left alone.
+    """
     secrets = [statement for statement in found if statement.private]
     for id, known in fold.statements.items():
         is_settled = known.private or known.origin == "form" or id in fold.state.corrected

@@ -46,7 +46,10 @@ class _Subject(NamedTuple):
 
 
 def select_for_project(profile: Profile, project: str, now: datetime | None = None) -> Profile:
-    """Return the profile in a project, before any question is asked. Limits are aged as of `now`, if it is given."""
+    """Return the profile without other projects' entries, and with entries paused where an exception replaces them.
+
+    Entries for an occasion are marked as doubtful, and so are limits that are stale at `now`, if it is given.
+    """
     entries = [entry for entry in profile.entries if entry.scope.project in (None, project)]
     entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
     exceptions = [entry for entry in _list_exceptions(entries) if not entry.scope.occasion]
@@ -87,7 +90,7 @@ def _depends_on_question(entry: ProfileEntry) -> bool:
 
 
 def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-    """Return the entries that can stand in for another."""
+    """Return the current entries that hold only for a project, occasion, period or category, except stale ones."""
     current = [entry for entry in entries if not entry.superseded_at and entry.doubt != "age"]
     return [entry for entry in current if entry.is_narrow or get_category(entry)]
 
@@ -113,9 +116,12 @@ def _apply_to_subjects(
     fits: Mapping[str, Mapping[str, Fit]],
     soon: _Period,
 ) -> ProfileEntry:
-    """Mark an entry with the subjects that are exempt from it, and with those to which it surely applies.
+    """Return an entry marked with the candidates that are exempt from it, and those to which it surely applies.
 
-    A subject without a time may be at any time to come. Its stand-in must cover `soon`: now to its likely end.
+    A candidate is exempt if it is outside the entry's period or occasion, or if an exception in `stand_ins` covers it.
+    `fits` says, by entry and candidate ID, whether the occasion matches.
+
+    A candidate without a time may be at any time to come. Its exception must cover `soon`: now to its likely end.
     """
     applies: dict[str, Fit] = {}
     for _, candidate, period, categories in subjects:
@@ -142,9 +148,10 @@ def _apply_to_subjects(
 def _find_fits(
     entry: ProfileEntry, profile: Profile, proposal: RoomQuestion, subjects: Sequence[_Subject], judged: Fits
 ) -> dict[str, Fit]:
-    """Return by candidate ID whether each subject is of an entry's occasion, by the LLM or else by words.
+    """Say by candidate ID whether the entry's occasion, such as "lunch", applies: as `judged`, or else by words.
 
-    Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion.
+    An entry without an occasion fits all. Others wrote what the LLM has read, so it cannot exempt a candidate that
+    names a hard limit's occasion.
     """
     occasion = entry.scope.occasion
     if not occasion:
@@ -162,9 +169,10 @@ def _find_fits(
 
 
 def _match_words(occasion: str, rivals: Iterable[str], proposal: RoomQuestion, issue: str, subject: Candidate) -> Fit:
-    """Tell from words alone whether a subject of the issue with this name is an occasion of a kind.
+    """Tell from words alone whether a candidate of the named issue is for an occasion such as "lunch".
 
-    It is if it or its question names the kind. It is not if they name a rival instead, or are about something else.
+    It is "yes" if it or its question names the occasion, "no" if they name a rival or are about something else, and
+    otherwise "unclear".
 
     Args:
         rivals: The other occasions that the person tells from this one, such as "dinner" beside "lunch".
@@ -216,7 +224,7 @@ def _find_kinds(text: str) -> set[str]:
 
 
 def _list_subjects(proposal: RoomQuestion) -> Iterator[_Subject]:
-    """Yield a subject for the question itself, then one for each option, with its own time or the question's."""
+    """Yield the question itself, then each thing to judge in it, with its categories and when it would take place."""
     whole = _find_period(proposal)
     yield _Subject("", Candidate(id=QUESTION, label="?"), whole, find_issue_categories("", proposal.question))
     for issue in proposal.issues:
@@ -245,7 +253,7 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
 
 
 def _find_period(proposal: RoomQuestion) -> _Period | None:
-    """Return the time that spans a question's tasks, its plan, and each issue whose subjects all have a time."""
+    """Return the span of a question's tasks, its plan, and each issue whose candidates all have a time, or None."""
     periods: list[_Period | None] = []
     now = proposal.asked_at
     work = proposal.plan.period if proposal.plan else proposal.period

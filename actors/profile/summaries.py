@@ -200,7 +200,7 @@ def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -
 
 
 def _count_substantial_turns(turns: Sequence[StoredEvent[ChatTurn]], sentences: Sequence[TurnSentence]) -> int:
-    """Count the turns with enough words, ignoring the person's private sentences."""
+    """Count the turns with at least three words. Of the person's own turns, only the given `sentences` count."""
     others = [turn.event.content for turn in turns if turn.event.role != "person"]
     by_turn = groupby(sentences, key=lambda sentence: sentence.id)
     own = [" ".join(sentence.text for sentence in group) for _, group in by_turn]
@@ -211,6 +211,7 @@ def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Sessio
     """Summarise without an LLM by quoting the key sentences: `On 3 May 2026 Ana said: "We book the hut."`."""
 
     def introduce(sentence: TurnSentence) -> str:
+        """Return the words before a quote, such as "On 3 May 2026 Ana said"."""
         verb = "asked" if sentence.is_question else "said"
         return f"On {_format_day(sentence.at)} {name} {verb}"
 
@@ -223,10 +224,12 @@ def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Sessio
 
 
 def _format_day(at: datetime) -> str:
+    """Format a day as in "3 May 2026"."""
     return f"{at.day} {at:%B %Y}"
 
 
 def _list_turn_ids(sentences: Sequence[TurnSentence]) -> tuple[str, ...]:
+    """Return the distinct journal IDs of the chat turns that the sentences are from, in order."""
     return tuple(dict.fromkeys(sentence.id for sentence in sentences))
 
 

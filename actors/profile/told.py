@@ -59,11 +59,17 @@ class ToldState(BaseModel):
                 self.changed_version = stored.version
 
     def covers(self, record: DisclosureRecord) -> bool:
-        """Return whether all of a record has gone at least as far, and has not been taken back."""
+        """Return whether each entry and post of a record is noted as disclosed at least that far in its project.
+
+        What has been taken back since does not count.
+        """
         sources = self.sources.get(record.project, {})
         return all(id in sources and sources[id].reach >= reach for id, reach in record.reaches.items())
 
     def list_unchecked(self, project: str) -> dict[str, Told]:
-        """Return what may have to leave a project's rooms, by ID."""
+        """Return by ID the entries and posts told to a project's rooms since the last check for restrictions.
+
+        If the person may have restricted anything since then, return all that the rooms still have.
+        """
         since = 0 if self.changed_version > self.checked_version else self.checked_version
         return {id: told for id, told in self.sources[project].items() if told.version > since and told.reach}

@@ -47,7 +47,10 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
 
 
 def select_affected(statements: Mapping[str, Statement], changed: Sequence[Statement]) -> dict[str, Statement]:
-    """Return the statements to resolve again once the `changed` ones have come or gone. They affect no others."""
+    """Return the statements that share a key with the `changed` ones, or may be linked to them by supersession.
+
+    Only these need to be resolved again.
+    """
     keys = {key for statement in changed for key in (statement.key, *statement.supersedes)}
     superseding = [statement for statement in statements.values() if statement.supersedes]
     linked = {key for statement in superseding for key in (statement.key, *statement.supersedes)}
@@ -73,6 +76,7 @@ def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry
     """Return the hard limits that an extracted statement contradicts or relaxes, but cannot end."""
 
     def resists(entry: ProfileEntry) -> bool:
+        """Whether the statement would relax or contradict this limit, but may neither end it nor be an exception."""
         if stands_in(statement, entry):
             return False
         if statement.softens(entry) or statement.is_temporary:
@@ -89,7 +93,11 @@ def contradicts(later: Statement, earlier: Statement) -> bool:
 
 
 def stands_in(exception: Statement, rule: Statement) -> bool:
-    """Whether `exception` takes the place of `rule` where and while it applies. If both are temporary, it is newer."""
+    """Whether `exception` takes the place of `rule` where and while it applies, as a holiday's budget does.
+
+    It must be about the same thing, and have a narrower scope or be temporary (and newer, if both are). A vital limit
+    has no exceptions.
+    """
     if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
         return False
     is_wide_post = exception.source_file == CONVERSATION and not exception.scope.project
@@ -103,12 +111,12 @@ def stands_in(exception: Statement, rule: Statement) -> bool:
 
 
 def get_category(statement: Statement) -> str | None:
-    """Return the only category of purchases that a price limit is for, which narrows it as an occasion does."""
+    """Return the category of purchases to which a price limit is confined, or None for any other statement."""
     return statement.value.category if isinstance(statement.value, PriceLimit) else None
 
 
 def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
-    """Return the current entries that take the place of a current one, somewhere or at some time."""
+    """Return the current exceptions to an entry for a project, occasion or period. An ended entry has none."""
     if entry.superseded_at:
         return []
     return [other for other in profile.current if other.is_narrow and stands_in(other, entry)]
@@ -211,6 +219,7 @@ def _share_text(first: Statement, second: Statement) -> bool:
     """Whether two statements were made at the same time, in the same message, form or file."""
 
     def identify_text(statement: Statement) -> tuple[object, ...]:
+        """Return what tells source texts apart: the time, whether it is a form, and the file."""
         return statement.stated_at, statement.origin == "form", statement.span and statement.span.document
 
     return identify_text(first) == identify_text(second)

@@ -65,7 +65,7 @@ class ValueSummaryState(BaseModel):
 
     @property
     def is_due(self) -> bool:
-        """Whether enough evidence has arrived for a new version."""
+        """Whether a version should be written: after three tastes, opinions or reasons, then after every five more."""
         if self.written is None:
             return self.evidence_count >= _FIRST_EVIDENCE
         return self.evidence_count >= self.written.evidence_count + _FURTHER_EVIDENCE
@@ -98,7 +98,10 @@ class ValueSummaryState(BaseModel):
                 self.evidence_count += 1
 
     def list_statements(self, profile: Profile, forgotten: frozenset[str]) -> tuple[ValueStatement, ...]:
-        """Return the person's own statements, then those of the LLM that still stand."""
+        """Return the summary's sentences: the person's own, unless `forgotten`, then the LLM's.
+
+        Of the latter, those that were rejected or rest on outdated evidence are left out.
+        """
         own = [
             ValueStatement(id=id, text=text, origin="person", confirmed=True)
             for id, text in self.own.items()
@@ -149,7 +152,10 @@ def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueSt
 
 
 def build_summary(profile: Profile, now: datetime) -> TwinSummary:
-    """Build the summary of a whole profile. Code words the account unless an LLM has written one."""
+    """Build the summary that a person confirms: their limits, a short account of them, and what is unconfirmed.
+
+    Code words the account unless an LLM has written one.
+    """
     current = [entry for entry in profile.current if entry.valid_until is None or now < entry.valid_until]
     limits = [entry for entry in current if entry.value.is_hard or entry.value.is_soft_limit]
     limits.sort(key=lambda limit: (limit.value.is_hard, limit.is_vital), reverse=True)
@@ -180,7 +186,10 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
 
 
 def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
-    """Yield a few sentences, each with its entries: the strongest, and then the newest, that are lasting and open."""
+    """Yield a few sentences on the person's facts, skills, tastes and opinions, each with the entries behind it.
+
+    The strongest entries are used, then the newest, but none that is private, switched off, scoped or temporary.
+    """
     lasting = [entry for entry in reversed(current) if not (entry.is_narrow or entry.begins_later)]
     usable = [entry for entry in lasting if not (entry.private or entry.unused)]
 

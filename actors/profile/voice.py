@@ -68,7 +68,7 @@ class WritingSample:
 
     @property
     def ids(self) -> list[str]:
-        """The journal IDs of the texts."""
+        """The journal IDs of the sample's texts. Reading it drops the oldest texts beyond the sample's size."""
         self._drop_oldest()
         return [text.event_id for text in self._texts.values()]
 
@@ -84,7 +84,7 @@ class WritingSample:
         return self._tally
 
     def _drop_oldest(self) -> None:
-        """Keep only the newest texts within the limits, which apply separately to typed and to imported ones."""
+        """Keep the newest 100 texts or about 10,000 characters of chats and posts, and as much from imported files."""
         newest_first = sorted(self._texts.items(), key=lambda item: item[1], reverse=True)
         self._texts = {}
 

@@ -67,7 +67,7 @@ async def cast_ballot(
 
 
 def select_listed(proposal: RoomQuestion) -> RoomQuestion:
-    """Return the proposal as it was before the mediator added to it."""
+    """Return a room's question without the mediator's proposal and the candidates that it added."""
     if proposal.mediated is None:
         return proposal
     return proposal.replace(issues=[issue.without_mediated() for issue in proposal.issues], mediated=None)
@@ -81,7 +81,10 @@ def _exclude_room_votes(profile: Profile, room: str) -> Profile:
 
 
 def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Ballot:
-    """Build the ballot that leaves the twin: ratings, vetoes and the limits that a room must add up, but no words."""
+    """Build the ballot that leaves the twin: ratings, vetoes and the limits that a room must add up, but no words.
+
+    The room's own candidates are rated from `listed`, and what the mediator added from `checked`.
+    """
     whole = checked.evaluation
     ratings: list[IssueRatings] = []
     for name, issue in whole.issues.items():

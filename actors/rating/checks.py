@@ -42,7 +42,7 @@ type Checks = Sequence[LimitCheck]
 
 
 def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
-    """Return each of an issue's subjects with the form in which the matcher gets it."""
+    """Map each thing to judge in an issue, such as a candidate, a task or a plan's item, to the matcher's input."""
     name = _name_for_matcher(issue)
     options = {}
     for subject in issue.list_subjects():
@@ -60,7 +60,10 @@ def _name_for_matcher(issue: Issue) -> str:
 
 
 def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest:
-    """Return a request without options, with all that arithmetic and the tables need."""
+    """Build a matcher's request from a profile and a room's question, without options, passages or debate.
+
+    That is enough to check limits without an LLM.
+    """
     topics = find_topics_by_issue(proposal)
     return MatchRequest(
         profile=profile,
@@ -82,7 +85,9 @@ def check_issue(
     for_owner: bool,
     disclosed: Collection[str],
 ) -> dict[Candidate, Assessment]:
-    """Return the final assessment of each of an issue's subjects.
+    """Return the final assessment of each thing to judge in an issue, such as a candidate or a plan's item.
+
+    The matcher's checks are amended by what the person knows, their night, their workload and their earlier answers.
 
     Args:
         matches: What the matcher found.
@@ -134,7 +139,10 @@ def _settle(
 
 
 def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
-    """Yield the limits that a solver cannot keep: hours for a task without any, undated doubts, and times in words."""
+    """Yield the IDs of the person's limits that the solver cannot take into account when it assigns this task.
+
+    Those are limits on hours if the task states none, limits on work that may not apply, and times in free text.
+    """
     for entry, capacity in list_capacities(profile, proposal.period, proposal):
         is_hours = capacity.unit == "hours"
         if (is_hours and task.hours is None) or (entry.doubt and not (is_hours and task.period)):
@@ -146,7 +154,7 @@ def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: Ro
 
 
 def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:
-    """Return an optional person's checks without those of time, and the lowest score if they are not free."""
+    """Return an optional person's checks without those of time, and the lowest estimate if they are busy, else None."""
     about_time = {appointment.evidence_id for appointment in profile.busy} | {NIGHT_EVIDENCE}
     about_time |= {entry.id for entry in profile.limits if entry.value.disclosure == "time"}
 
@@ -209,7 +217,7 @@ def _add_fact(candidate: Candidate, fact: Knowledge) -> Candidate:
 
 
 def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) -> bool:
-    """Whether an obstacle holds always, or for the candidate's whole time."""
+    """Whether a known obstacle, such as a closure, has no times or covers the candidate's whole time."""
     if not (fact.intervals or fact.recurrences):
         return True
 
@@ -265,9 +273,10 @@ def _list_unstated(
 
 
 def doubt_wording(profile: Profile, proposal: RoomQuestion, mediated: Option, judged: Assessment) -> list[LimitCheck]:
-    """Return a doubt for each limit that a price or date in the wording may break, unless the matcher `judged` so.
+    """Return an "unknown" check for each limit that a price or date in a mediator's proposal may break.
 
-    Code cannot tell what they refer to. So it reads them only for a meal or an outing whose parts have none.
+    Limits that are already not met in `judged` are skipped. Code cannot tell what a price or date refers to, so it
+    reads them only for a meal or an outing whose parts have none.
     """
     if not find_topics(proposal):
         return []

@@ -38,7 +38,10 @@ def may_cause_conflict(value: ProfileValue | Unread) -> bool:
 
 
 def drop_plain_views(profile: Profile) -> Profile:
-    """Keep the entries that can cause a conflict, stand in for one that can, or put it out of use."""
+    """Return the profile without the entries that cannot bear on a conflict, such as likes and mild dislikes.
+
+    Hard limits, strong dislikes and knowledge stay, as do possible exceptions and entries that are switched off.
+    """
     entries = [
         entry
         for entry in profile.entries
@@ -56,7 +59,10 @@ def digest_limits(profile: Profile) -> str:
 
 
 def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
-    """Hash what can conflict with a decision at any time, unlike an appointment. Return "" if there is nothing."""
+    """Hash the person's hard limits, strong dislikes, knowledge and answers that may conflict with a decision.
+
+    Appointments are left out. Return "" if there is nothing to hash.
+    """
     limits = [entry for entry in profile.current if may_cause_conflict(entry.value)]
     narrow = [entry for entry in profile.current if entry.is_narrow]
     limits += [entry for entry in narrow if any(stands_in(entry, limit) for limit in limits)]
@@ -80,7 +86,11 @@ class ConflictChecker:
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
     async def find_causes(self, profile: Profile, query: ConflictQuery) -> list[ConflictCause]:
-        """List what speaks against the candidates that ask something of the person. Raises RetrievalError."""
+        """List the limits, appointments and new strong dislikes that speak against the candidates of the query.
+
+        Only candidates that commit the person are checked, and none if their limits are as the room counted them.
+        Raises RetrievalError.
+        """
         if digest_limits(profile) == query.counted_digest:
             return []
         async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
@@ -118,6 +128,7 @@ class ConflictChecker:
 
 
 def _is_strong_dislike(value: ProfileValue | Unread) -> bool:
+    """Whether a value is a taste or an opinion of -0.8 or less, on a scale from -1 to 1."""
     match value:
         case Preference(score=strength) | Opinion(agreement=strength):
             return strength <= _STRONG_DISLIKE
@@ -147,7 +158,10 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
 
 
 def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
-    """Check what only the whole breaks: a day with its hour, a total price, a menu, or the person's workload."""
+    """Return by evidence ID the limits that the chosen candidates break, or may break, only in combination.
+
+    That covers a day with its hour, a total price, a menu with nothing for the person, and their workload.
+    """
     profile = evaluation.profile
     proposal = query.proposal
     issues = evaluation.issues.values()

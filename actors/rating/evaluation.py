@@ -84,7 +84,10 @@ class Evaluation:
         return tuple(self.get_rating(issue, candidate) for candidate in issue.candidates)
 
     def find_avoidable_veto(self, issue: Issue, candidate: Candidate) -> Veto | None:
-        """Return the veto that an item of a set is spared because the person can leave it to the others."""
+        """Return the veto that an item of a set would get if the person could not leave it to the others, or None.
+
+        One example is a meat dish on a shared menu, for a vegetarian.
+        """
         is_avoidable = issue.has_avoidable_items and issue.commits(self.profile.person, candidate)
         rating = self.get_rating(issue, candidate)
         if not is_avoidable or rating.veto or rating.score:
@@ -137,7 +140,10 @@ class Evaluator:
         return await self._score(profile, proposal, matches, result.llm_failure)
 
     async def check_text(self, listed: Evaluation, proposal: RoomQuestion, lines: Sequence[str]) -> Checked:
-        """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
+        """Rate the mediator's proposal and new candidates, and find the `lines` that misstate or expose the person.
+
+        It takes one call of the matcher. The candidates that are already evaluated in `listed` are not judged again.
+        """
         profile = listed.profile
         mediated = proposal.mediated
         options = [option for option in _list_options(proposal) if option not in listed.matches]
@@ -157,7 +163,10 @@ class Evaluator:
     async def build_request(
         self, profile: Profile, proposal: RoomQuestion, options: Sequence[MatchOption], check: TextCheck | None = None
     ) -> MatchRequest:
-        """Gather what a matcher needs for these options. The `check` of a text gets nobody else's messages."""
+        """Build the matcher's request for these options, with the person's passages, the debate and project notes.
+
+        For the `check` of a mediator's text, other people's messages and the notes are left out.
+        """
         policy = self.policy
         passages = ()
         unused = policy.unused if policy else ()
@@ -186,9 +195,9 @@ class Evaluator:
         )
 
     async def _match(self, request: MatchRequest, failure: LlmFailure | None = None) -> MatchResult:
-        """Have the matcher assess the request's options.
+        """Have the matcher assess the options. If the LLM fails, or after an earlier `failure`, only check limits.
 
-        After a failure of the LLM, now or just before, arithmetic and the tables still check the limits.
+        In advice to the person (`for_owner`), the LlmError is raised instead.
         """
         if failure is None:
             try:
@@ -224,7 +233,7 @@ class Evaluator:
 
 
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
-    """List the distinct subjects of all issues, in the form in which the matcher gets them."""
+    """List the distinct candidates, tasks and plan items to judge, in the form in which the matcher gets them."""
     return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
 
 

@@ -164,7 +164,7 @@ def list_likenesses(person: str, rooms: Iterable[Scores]) -> list[float]:
 
 
 def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:
-    """Test for a drop in accuracy with Fisher's one-sided exact test."""
+    """Whether the `recent` hit rate is significantly below the `earlier` one, by Fisher's one-sided exact test."""
     recent_hits = round(sum(recent))
     hits = round(sum(earlier)) + round(sum(recent))
     tail = sum(math.comb(len(recent), k) * math.comb(len(earlier), hits - k) for k in range(recent_hits + 1))

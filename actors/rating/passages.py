@@ -137,9 +137,9 @@ class _VisibleText:
         }
 
     def is_searchable(self, memory: Memory) -> bool:
-        """Return whether a memory is a text or a chat message that this use may read.
+        """Return whether a memory is a text or a chat statement, and is neither forgotten nor withheld from this use.
 
-        Other people's messages are searched too: a reply is often found by its question.
+        Calendars are left out. Other people's messages are searched too: a reply is often found by its question.
         """
         data = memory.metadata
         needs_caution = data.get("deferred") and self._use == "value_summary"

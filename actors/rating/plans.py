@@ -62,6 +62,7 @@ def drop_settled_doubts(
             checked_items.setdefault(check.evidence_id, []).append(item)
 
     def is_settled(item: Candidate, check: LimitCheck) -> bool:
+        """Whether an item's unknown check is answered by the plan's total price, or by its item for the journey."""
         value = values.get(check.evidence_id)
         others = checked_items[check.evidence_id]
         if check.status != "unknown" or value is None:
@@ -109,7 +110,7 @@ def merge_assessments(assessments: Mapping[Candidate, Assessment]) -> Assessment
 def list_objections(
     item: Candidate, assessment: Assessment, profile: Profile, *, is_vetoed: bool
 ) -> Iterator[Objection]:
-    """Yield what speaks against one item of a plan.
+    """Yield an objection for each limit that a plan's item breaks or may break, and for each clear dislike of it.
 
     Args:
         assessment: How the item suits the person.

@@ -32,7 +32,7 @@ ISSUE_NAME = "choice"
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> RoomQuestion:
-    """Express a request as the proposal of a room with one participant."""
+    """Express a request for advice as the question of a room with one participant, so that it can be evaluated."""
     return RoomQuestion(
         id=derive_id("recommendation", request.id).hex,
         room=derive_id("recommendation", request.id).hex,
@@ -99,7 +99,7 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
 
 
 def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOption:
-    """Pair the person's own score with the rating that their twin had taken."""
+    """Pair the person's own score for an option with what their twin had predicted, if it gave a `rating`."""
     expected = rating.score if rating else None
     confidence = rating.confidence if rating else EVEN_ODDS
     return RatedOption(label=label, score=score, expected=expected, confidence=confidence)
@@ -141,7 +141,7 @@ class Adviser:
     async def check_unused(
         self, policy: DisclosurePolicy, proposal: RoomQuestion, winner: Option
     ) -> list[ProfileEntry]:
-        """Return the hard limits that were withheld from the room and that its winner may violate."""
+        """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
         unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
         if not unused:
             return []

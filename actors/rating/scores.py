@@ -64,7 +64,7 @@ class Scorer:
     has_llm_failed: bool = False
 
     async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
-        """Score an issue from the assessment of each of its subjects."""
+        """Rate each candidate of an issue from the assessments. For a plan, rate yes and no, and list objections."""
         if isinstance(issue, PlanIssue):
             return await run_scoring(self._score_plan, issue, assessments)
         ratings = self._score_drops(issue, assessments)
@@ -82,7 +82,10 @@ class Scorer:
     def _rate(
         self, issue: Issue, candidate: Candidate, assessment: Assessment, *, is_inconvenient: bool
     ) -> PrivateRating:
-        """Rate a candidate that gives nothing up: its score less a penalty for each doubt, and any veto or refusal."""
+        """Rate a candidate that gives nothing up, with any veto or refusal.
+
+        An unknown limit, being a second choice, and a very early or late time (`is_inconvenient`) each cost a penalty.
+        """
         if not candidate.is_choice:  # only the person abstains
             return _build_rating(candidate.id, NOTHING_KNOWN, Obstacles())
 
@@ -108,6 +111,7 @@ class Scorer:
 
     @cached_property
     def _builder(self) -> "RatingBuilder":
+        """The builder of estimates and vetoes for this person's profile."""
         return RatingBuilder(self.profile)
 
     def _find_obstacles(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Obstacles:
@@ -120,7 +124,10 @@ class Scorer:
         return obstacles._replace(veto=obstacles.veto.replace(skippable=skippable))
 
     def _estimate(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Estimate:
-        """Estimate a candidate by whether it commits the person to its subject, declines it, or gives it to another."""
+        """Return the assessment's estimate if the candidate commits the person, and its opposite if it declines.
+
+        For a task that goes to somebody else, return a weaker opposite.
+        """
         own = self._builder.estimate(assessment)
         if issue.commits(self.profile.person, candidate):
             return own
@@ -211,7 +218,9 @@ class RatingBuilder:
         return _build_rating(option, self.estimate(assessment), self.find_obstacles(assessment))
 
     def find_obstacles(self, assessment: Assessment, *, avoidable: bool = False) -> Obstacles:
-        """Find the veto, and what to ask about. Violating a passage is no veto.
+        """Return the veto for the firmest violation, if any, and the IDs of the limits to ask the person about.
+
+        A limit that only a passage states, and no entry, is asked about but casts no veto.
 
         Args:
             avoidable: It is one dish among others, so a diet of conviction or a skippable limit casts no veto.
@@ -302,7 +311,7 @@ def _build_rating(
 
 
 def _estimate_delegation(own: Estimate) -> Estimate:
-    """Derive the score of somebody else doing a task from that of doing it oneself."""
+    """Estimate somebody else doing a task as a weaker opposite of the person's `own` wish to do it."""
     if own.basis == "unknown":
         return NOTHING_KNOWN
     shift = SPILLOVER * (NO_OPINION - own.score)
@@ -322,7 +331,7 @@ def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obsta
 
 
 def _is_matter_of_taste(issue: Issue) -> bool:
-    """Return whether a strong dislike of one of this issue's candidates counts as a refusal.
+    """Return whether a strong dislike counts as a refusal in this issue: not for a time, a task or a set.
 
     Disliking a time or a task does not make it impossible, and a set has room for a minority's favourites.
     """

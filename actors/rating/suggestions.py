@@ -55,6 +55,7 @@ async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestio
     }
 
     def read(answer: Ideas) -> Suggestions:
+        """Convert the LLM's first three ideas to candidates with their cited notes. Raises ValueError if invalid."""
         candidates = {}
         cited = {}
         for idea in answer.ideas[:_MAX_IDEAS]:
@@ -71,7 +72,7 @@ SUGGEST = Job("match", llm=_write_proposals)
 
 
 def _describe_days(request: MatchRequest, days: Sequence[Candidate]) -> dict[str, str]:
-    """Say for each run of like days whether the person is free."""
+    """Map each run of consecutive days with the same status, in words, to "free", "busy", "partly" or "unknown"."""
     zone = load_zone(request.timezone)
     described: dict[str, str] = {}
     spans = [span for day in days for span in day.list_times(zone)]
@@ -146,7 +147,10 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
 
 
 def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
-    """Return the options that the question lists, or else earlier choices and likes. A set first gets all likes."""
+    """Return an issue's own candidates, or else up to five earlier choices and likes that break no limit.
+
+    For a set, one of them combines all the likes.
+    """
     found = find_likes([(entry, entry.quote) for entry in request.profile.current], issue.name, request.question)
     liked = list(select_candidates(request, issue.name, found, _MAX_LIKES))
     if issue.kind == "subset" and liked:
@@ -156,7 +160,7 @@ def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
 
 
 def _list_weeks(request: MatchRequest) -> list[Candidate]:
-    """List every week of the period that the question names, or all of a shorter one."""
+    """List every run of seven days within the period that the question names, or the whole period if shorter."""
     zone = load_zone(request.timezone)
     spans: list[Interval] = []
     for named in parse_times(request.question, request.asked_at.astimezone(zone).date(), zone).intervals:
@@ -173,7 +177,7 @@ def _list_weeks(request: MatchRequest) -> list[Candidate]:
 
 
 def _select_free(request: MatchRequest, times: Iterable[Candidate]) -> list[Candidate]:
-    """Return the best of the times about which something is known, and which nothing may rule out."""
+    """Return the person's three best times, of those on which the profile bears and that keep all limits."""
     scores: dict[Candidate, float] = {}
     for time in times:
         found = assess_typed(request, MatchOption(issue="day", kind="time", candidate=time))

@@ -65,7 +65,10 @@ def add_limits(ballot: Ballot, profile: Profile, proposal: RoomQuestion) -> Ball
 def list_exceeded(
     profile: Profile, proposal: RoomQuestion, choices: Sequence[Choice]
 ) -> Iterator[tuple[str, Literal["violated", "unknown"]]]:
-    """Yield the ID of whatever leaves the person too little time for their tasks in `choices`, or may."""
+    """Yield the ID of each limit or appointment that leaves the person too little time for their tasks in `choices`.
+
+    Each comes with "violated", or with "unknown" if that is not certain.
+    """
     period = proposal.period
     hours = {task.name: task.hours or 0 for task in proposal.tasks}
     assignments = [choice for choice in choices if choice.issue in hours]
@@ -129,7 +132,10 @@ def check_workload(
 
 
 def _group_by_period(plan: Plan, person: str, timezone: str) -> dict[Period | None, list[Candidate]]:
-    """Return the person's items within each period that the plan names, and all of them. None is an unknown period."""
+    """Map the period of each of the person's items in a plan to all their items within it.
+
+    One more group has all their items, under the overall span, or under None if that is unknown or too long.
+    """
     periods = plan.date_work(person, load_zone(timezone))
     dated = {item: period for item, period in periods.items() if period}
     groups: dict[Period | None, list[Candidate]] = {}
@@ -147,7 +153,10 @@ def _span(periods: Collection[Period]) -> Period | None:
 
 
 def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None) -> Finding:
-    """Compare a number of tasks, or hours without a period, with a limit."""
+    """Check the number of items, or their hours if there is no `period`, against a limit on work.
+
+    Without a period, an excess that could be spread over more time is only "unknown".
+    """
     days = len(period.list_days()) if period else FEWEST_DAYS["week"]
     units = days / FEWEST_DAYS.get(limit.per, days)
     rate = sum(item.weekly_hours or 0 for item in items)
@@ -161,7 +170,10 @@ def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None)
 
 
 def _check_hours(items: Sequence[Candidate], period: Period, profile: Profile) -> dict[str, Finding]:
-    """Return what leaves too few hours, by ID. Only a capacity is beyond dispute, since a day's length is assumed."""
+    """Return a finding, by ID, for the limits or appointments that leave too few hours for the items in a period.
+
+    It is empty if the work fits. Only a stated limit on work can be "violated", since a day's length is assumed.
+    """
     unlimited = profile.replace(entries=[entry for entry in profile.entries if not isinstance(entry.value, Capacity)])
     needed = max(_LEAST_HOURS, round(sum(_count_hours(item, period, unlimited) for item in items), 2))
     sure = compute_working_hours(profile, period, may_pack=True)

@@ -30,7 +30,10 @@ _YES_OR_NO = {"free": "Yes, ", "busy": "No, "}
 
 
 def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
-    """Check each time in the question, or return None if it has none. A bare weekday means the next one."""
+    """Say whether the person is free at each time that a question names, or return None if it names none.
+
+    A bare weekday means the next one.
+    """
     intervals = sorted(_find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
     if not intervals:
         return None
@@ -39,7 +42,10 @@ def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
 
 
 def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
-    """Show the owner the days that a question names, or else the next appointments whose titles have its words."""
+    """Show the owner the days that a question names, or else the next appointments whose titles have its words.
+
+    Return None if nothing is found, or if a guest asks.
+    """
     if not request.is_owner:
         return None
 

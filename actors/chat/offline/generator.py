@@ -108,7 +108,7 @@ class OfflineAnswerGenerator:
         return reply.replace(text=f"{reply.text}\n{ONLY_SEARCHED}") if request.is_owner else reply
 
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
-        """Answer a question of a known form from the inbox, the decision log, the profile or the calendar."""
+        """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
         if request.is_owner and request.tools and simplify_question(question) in _WAITING_FORMS:
             looked_up = await request.tools.look_up(ListWaiting(), request)
             waiting = join_results("profile", looked_up.results)
@@ -124,14 +124,20 @@ class OfflineAnswerGenerator:
 
 
 def needs_search(message: str, name: str) -> bool:
-    """Return whether the offline reply to the owner's message may use search results. That to a statement does not."""
+    """Return whether the offline reply to the owner's message may use search results, which a mere statement does not.
+
+    `name` is the owner's.
+    """
     asked, question = _read_question(message.strip(), name)
     is_about_log = asks_for_decision(question) or simplify_question(question).startswith(AS_OF_FORM)
     return bool(asked) or not keep_statements(message.strip()) or is_about_log or has_form(question, "portrait")
 
 
 def _read_question(message: str, name: str) -> tuple[str, str]:
-    """Return the sentences that ask something, and those, or else the whole message, in the first person."""
+    """Return a message's questions as written, and a query in which the person's `name` becomes the first person.
+
+    The query is made from the questions or, if there are none, from the whole message.
+    """
     asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))
     return asked, to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [name])
 

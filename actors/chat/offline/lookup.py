@@ -186,6 +186,7 @@ class ProfileLookup:
         excluded = {food for entry in profile.limits for food in _list_excluded_foods(entry.value)}
 
         def is_ruled_out(value: ProfileValue) -> bool:
+            """Whether a value is a liking for a food that one of the person's allergies or diets excludes."""
             if not (excluded and isinstance(value, Preference) and value.score > 0):
                 return False
             return not excluded.isdisjoint(_expand_terms(value.subject))
@@ -193,7 +194,10 @@ class ProfileLookup:
         return [entry for entry in profile.current if not is_ruled_out(entry.value)]
 
     def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
-        """Find the entries that have every word of the topic. Say yes or no only about exactly that subject."""
+        """Reply with the entries whose description has every word of the topic, or return None if there are none.
+
+        If the question `is_yes_no` and they are a single taste for exactly that thing, the reply opens with yes or no.
+        """
         profile = self.request.profile
         wanted = collect_stems(topic)
         named = [
@@ -212,7 +216,7 @@ class ProfileLookup:
                 return self._build_reply(entries, _MAX_TASTES)
 
     def _find_budgets(self, topic: str) -> Reply | None:
-        """Find the price limits that name the topic, or else the general ones."""
+        """Reply with the price limits that name the topic, or else the general ones. None if there are neither."""
         named: list[ProfileEntry] = []
         general: list[ProfileEntry] = []
         for entry in self.request.profile.current:

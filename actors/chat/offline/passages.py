@@ -60,9 +60,10 @@ async def search_passages(question: str, request: AnswerRequest, similarity: Sim
 
 
 async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: SimilarityService) -> list[float]:
-    """Score by cosine, or by shared words while the embedder is unavailable.
+    """Score each excerpt against the query by cosine, or by shared words while the embedder is unavailable.
 
-    A passage with only some of the question's words tends to be a near miss: the sister's town for the brother's.
+    Having all of the query's words earns a bonus. Lacking a number that is asked for costs, and so does having only
+    some words, which tends to be a near miss: the sister's town for the brother's.
     """
     try:
         [cosines] = await similarity.compare([query], [text for text, _ in excerpts])
