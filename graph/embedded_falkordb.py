@@ -13,7 +13,10 @@ from parley.system.processes import LaunchSpec, ServerFailed, SharedServer, copy
 _SOCKET = "redis.sock"
 # Snapshots include uninitialised buffers, which would otherwise hold fragments of deleted data.
 _ZERO_MEMORY = "JE_MALLOC_CONF=zero:true"
-_SYSTEM_LIBRARIES = {"libgomp.so.1": "libgomp==16.2.0", "libssl.so.3": "openssl==3.6.5"}
+_SYSTEM_LIBRARIES = {
+    "libgomp.so.1": ("libgomp==16.2.0", "_openmp_mutex==4.5"),  # Only the second provides the file under this name.
+    "libssl.so.3": ("openssl==3.6.5",),
+}
 """What FalkorDB expects of a Linux machine, and the conda-forge packages that can stand in."""
 
 
@@ -53,7 +56,10 @@ def install_missing_libraries() -> Path | None:
 
     _, module = _find_binaries()
     linked = subprocess.run(["ldd", module], env=copy_environment(), capture_output=True, text=True, check=False)
-    packages = [package for library, package in _SYSTEM_LIBRARIES.items() if f"{library} => not found" in linked.stdout]
+    packages: list[str] = []
+    for library, providers in _SYSTEM_LIBRARIES.items():
+        if f"{library} => not found" in linked.stdout:
+            packages += providers
     if not packages:
         return None
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import psutil
 import pytest
 import redis
 
@@ -159,3 +160,18 @@ def test_start_does_not_read_the_environment_that_other_threads_change(folder: P
     """`os.putenv` changes only the C library's environment. This value would stop the launcher from starting."""
     script = f"import os; os.putenv('PYTHONHASHSEED', 'invalid'){START_SCRIPT}"
     subprocess.run([sys.executable, "-c", script, folder], cwd=REPOSITORY, check=True)
+
+
+def test_libraries_that_the_machine_lacks_are_downloaded_and_used(
+    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ldd = tmp_path / "ldd"
+    ldd.write_text("#!/bin/sh\necho 'libgomp.so.1 => not found'\necho 'libssl.so.3 => not found'\n")
+    ldd.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+
+    embedded_falkordb.start_or_join(folder)
+
+    downloaded = embedded_falkordb.install_missing_libraries().resolve()
+    loaded = [Path(region.path) for region in psutil.Process(read_process(folder).pid).memory_maps()]
+    assert {"libgomp", "libssl"} <= {file.name.partition(".")[0] for file in loaded if file.parent == downloaded}
