@@ -36,9 +36,11 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
         ingestion_env.watched / uid, {"photo.psd": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
     )
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
-    wait_for(lambda: client.api.get_ingestion_status(uid).dead_letters, "the picture is rejected")
-    result = client.http.get(f"/people/{uid}/ingestion").json()
-    assert sum(source["failed"] for source in result["sources"].values()) == 1
+
+    def count_failed() -> int:
+        return sum(source.failed for source in client.api.get_ingestion_status(uid).sources.values())
+
+    assert wait_for(count_failed, "the picture is rejected") == 1
 
 
 def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv, client: ApiClient) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from memory.erasure.rewrite import STATEMENTS
 from memory.files.originals import FolderStore, OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.registry import Registry
@@ -96,7 +97,8 @@ async def test_a_file_that_is_read_again_is_not_marked_as_ingested(
     await documents.mark_read(job, version=7)
     (listed,) = [file for file in await documents.list_unprojected_files() if file.upload == id]
 
-    await postgres.execute("read_again", person="mira", files=[job.sha256])
+    selection = {"person": "mira", "files": [job.sha256]}
+    await postgres.run(lambda connection: connection.execute(STATEMENTS["read_again"], selection))
     await start_file(documents, id)
 
     assert not await documents.mark_ingested(listed)
