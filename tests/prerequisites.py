@@ -19,6 +19,7 @@ def pytest_sessionstart() -> None:
     download_dependencies(Settings.model_construct())
 
 
+@pytest.hookimpl(trylast=True)  # after `-m`, so that nothing is asked for a test that would not run anyway
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if deselected := list(filter(_find_missing, items)):
         config.hook.pytest_deselected(items=deselected)
