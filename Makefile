@@ -39,7 +39,7 @@ demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dati
 test: .venv/.dev ## Test the rules, the stores, and a journey each on Ray and in a browser
 	@$(PYTEST) -m "not slow" $(QUICK)
 
-test-slow: .venv/.dev ## Test the rest: every feature on a server, generated inputs, crashes, a cluster and the benchmarks
+test-slow: .venv/.dev ## Test the rest: every feature on a server, fuzzing, crashes, a cluster and the benchmarks
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PYTEST) -m slow --ignore $(ALONE)
@@ -85,7 +85,7 @@ check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 $(OUTPUT_SYNC) lint unit-tests
 
 unit-tests:
-	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow" tests/unit tests/architecture
+	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit tests/architecture
 
 neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
 	@$(PARLEY) neo4j start

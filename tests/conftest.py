@@ -24,7 +24,10 @@ hypothesis.settings.register_profile(
 hypothesis.settings.load_profile("repeatable")
 
 SLOW_FOLDERS = ("tests/e2e/", "tests/integration/")
-"""Left to `make test-slow`, as are the tests that generate their inputs."""
+"""Left to `make test-slow`."""
+
+FUZZED_FOLDERS = ("tests/unit/parsers/", "tests/unit/ingestion/", "tests/unit/extraction/")
+"""Their Hypothesis tests are left to `make test-slow` too."""
 
 SHARED_SERVERS = ("server", "ingestion_env", "ray_startup")
 """Fixtures of tests/e2e/conftest.py: servers that many files share.
@@ -79,7 +82,8 @@ def pytest_collection() -> Iterator[None]:
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
-    if item.nodeid.startswith(SLOW_FOLDERS) or hypothesis.is_hypothesis_test(item.function):
+    is_fuzzing = item.nodeid.startswith(FUZZED_FOLDERS) and hypothesis.is_hypothesis_test(item.function)
+    if is_fuzzing or item.nodeid.startswith(SLOW_FOLDERS):
         item.add_marker(pytest.mark.slow)
 
 
