@@ -639,7 +639,10 @@ def _split_sentences(text: str) -> dict[str, str]:
 
 
 def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Source]:
-    """Split the memories that speak for the owner into sentences, except those from `excluded` journal IDs."""
+    """Return a source, with its sentences, for each memory that speaks for the owner.
+
+    Memories of profile entries and of `excluded` journal IDs are left out.
+    """
     sources = []
     for memory in sorted(memories, key=lambda memory: memory.metadata.get("part") or 0):
         if memory.metadata["journal_id"] in excluded or memory.metadata["source"] == "profile":
