@@ -42,12 +42,11 @@ GROUPS = ("ray and ingestion servers", "main server", "journeys", "stores", "")
 """In the order in which workers take them (`--no-loadscope-reorder`), longest first; "": each file is a group."""
 
 
-def pytest_xdist_auto_num_workers() -> int:
-    """Return the number of test workers.
-
-    One more than there are cores, because a test of a server mostly waits for it.
-    """
-    return min(len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count(), MAX_CORES) + 1
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
+    """Use a worker for each core, and one more for the slow tests, which mostly wait for a server."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    spare = 0 if "not slow" in config.option.markexpr else 1
+    return min(cores, MAX_CORES) + spare
 
 
 def get_group(item: pytest.Item) -> str:

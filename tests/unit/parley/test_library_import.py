@@ -33,6 +33,7 @@ def test_a_module_that_hides_one_of_ours_is_named_and_not_run(tmp_path: Path, na
     assert result.stdout == ""
 
 
+@pytest.mark.slow
 def test_a_folder_of_data_hides_nothing(tmp_path: Path) -> None:
     (tmp_path / "memory").mkdir()
     assert run_script("from parley import decide; print(decide.__name__)", tmp_path).stdout == "decide\n"
