@@ -317,6 +317,15 @@ class Profile(Value):
         standing = {id: choice for id, choice in self.decisions.items() if choice.valid_until is None}
         return {id: choice for id, choice in standing.items() if choice.answer is None}
 
+    @override
+    def __getstate__(self) -> dict[str, Any]:
+        """Return the state to pickle, with a copy of the attributes.
+
+        Ray pickles a result in another thread, and fails if a cached property adds an attribute meanwhile:
+        findings/ray-pickles-a-result-while-its-actor-goes-on.sh.
+        """
+        return super().__getstate__() | {"__dict__": vars(self).copy()}
+
     def excerpt(self, ids: Collection[str]) -> Self:
         """Return the part of the profile that these IDs name, without appointments.
 
