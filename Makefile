@@ -8,7 +8,7 @@ PYTEST := $(PY) -m pytest -n auto --dist loadgroup --no-loadscope-reorder --dura
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
-QUICK := tests/journeys tests/contracts tests/architecture tests/histories tests/unit
+QUICK := tests/journeys tests/contracts tests/histories tests/unit
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
@@ -85,7 +85,8 @@ check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 $(OUTPUT_SYNC) lint unit-tests
 
 unit-tests:
-	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit tests/architecture
+	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit
+	@$(PY) -m pytest -q tests/architecture
 
 neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
 	@$(PARLEY) neo4j start

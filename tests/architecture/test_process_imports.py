@@ -7,8 +7,6 @@ import pytest
 
 from parley.settings import REPOSITORY
 
-pytestmark = pytest.mark.slow
-
 STORE_CLIENTS = {"mem0", "graphiti_core", "neo4j", "onnxruntime"}
 ON_FIRST_USE = {"a2a", "authlib", "autogen_core", "boto3", "highspy", "mcp", "openai", "ray", "scipy", "spacy"}
 APPLICATION = {"actors.twin", "negotiation", "numpy"}

@@ -115,7 +115,6 @@ def find_query_names(file: Path) -> set[str]:
     return named
 
 
-@pytest.mark.slow
 def test_encoder_writes_no_device_id_outside_ci(tmp_path: Path) -> None:
     script = "from memory.encoders.embedding import LocalEmbedder; LocalEmbedder()"
     environment = {"HOME": str(tmp_path), "HF_HUB_CACHE": HF_HUB_CACHE}
