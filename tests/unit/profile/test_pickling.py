@@ -2,6 +2,7 @@
 
 import pickle
 from io import BytesIO
+from typing import override
 
 from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Preference
@@ -12,6 +13,7 @@ def test_a_profile_can_be_read_while_it_is_pickled() -> None:
     profile = make_profile(make_entry(Preference(subject="tea", score=1)))
 
     class InterruptedPickler(pickle.Pickler):
+        @override
         def persistent_id(self, part: object) -> None:
             if isinstance(part, ProfileEntry):
                 assert profile.current
