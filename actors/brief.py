@@ -1,6 +1,6 @@
 """What a twin tells a planner: its person's brief, and answers to inquiries.
 
-Only posts are read, and the `group` wordings of those who let their twin speak. So a twin that may not say answers
+Only posts are read, and what `DisclosurePolicy.list_sayable` allows. So a twin that may not say answers
 exactly like one that does not know.
 """
 
@@ -79,7 +79,7 @@ async def write_brief(
     With a `period`, it also gives the hours that they can work in it. Raises RetrievalError.
     """
     profile = policy.profile
-    entries = {entry.id: entry for entry in _list_sayable(policy)}
+    entries = {entry.id: entry for entry in policy.list_sayable()}
 
     parts: dict[str, list[BriefEntry]] = defaultdict(list)
     posts: list[Source] = []
@@ -107,11 +107,6 @@ async def write_brief(
     )
 
 
-def _list_sayable(policy: DisclosurePolicy) -> list[ProfileEntry]:
-    """List the entries that the group may hear, or none unless the person lets their twin speak."""
-    return policy.list_entries("group") if policy.mode == "speak_for_me" else []
-
-
 def _present_entry(entry: ProfileEntry) -> BriefEntry:
     """Convert an entry for a brief: its wording, and its typed value only if that reveals no more.
 
@@ -124,7 +119,7 @@ def _present_entry(entry: ProfileEntry) -> BriefEntry:
 
 async def _rank_sources(policy: DisclosurePolicy, topic: str, similarity: SimilarityService) -> dict[Source, float]:
     """Map the person's posts and the wordings that the group may hear to their cosine with the topic, highest first."""
-    wordings = [Source(id=entry.id, text=entry.wording) for entry in _list_sayable(policy)]
+    wordings = [Source(id=entry.id, text=entry.wording) for entry in policy.list_sayable()]
     sources = list({source.text: source for source in (*policy.posts, *wordings)}.values())
     [cosines] = await similarity.compare([topic], [source.text for source in sources])
     return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}

@@ -115,6 +115,7 @@ class TwinDependencies:
     answerer: AnswerGenerator
     model: ChatModel | None = None
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
+    releases_all: bool = False  # whether files are released without being asked for
     find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`

@@ -35,6 +35,7 @@ _WRITING_METHODS = (
     TwinMemory.observe,
     TwinMemory.repair_projections,
     ProfileEditor.change_disclosure,
+    ProfileEditor.change_release,
     ProfileEditor.save_form,
     ProfileEditor.correct,
 )

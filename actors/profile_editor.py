@@ -12,18 +12,27 @@ from actors.profile.corrections import (
     plan_confirmation,
     plan_correction,
     plan_dismissal,
-    plan_release,
 )
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
+from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.errors import RequestError
-from parley.events.twin import ConsentChanged, Corrected, Retracted, TwinEvent, ValueRejected, ValueStated
+from parley.events.twin import (
+    ConsentChanged,
+    Corrected,
+    ReleaseChanged,
+    Retracted,
+    TwinEvent,
+    ValueRejected,
+    ValueStated,
+)
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.profile.entries import Change, Profile, ProfileEntry
+from parley.profile.scope import Fits
 from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange
@@ -149,13 +158,37 @@ class ProfileEditor:
         new = NewEvent(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._memory.commit([new], transaction)
 
-    async def release_entries(self, ids: Collection[str]) -> None:
-        """Let the group hear those of these entries that are harmless tastes, skills or opinions. Safe to retry."""
+    async def list_releases(self, further: Sequence[str] = ()) -> list[SourceRelease]:
+        """Describe the sources from which the twin could say anything, and the `further` ones with these IDs."""
+        overview = await self._load_release_overview()
+        return [overview.describe(source) for source in dict.fromkeys([*overview.list_sources(), *further])]
+
+    async def get_release(self, source: str) -> SourceRelease:
+        """Describe what the twin could say from one source, and in which of the person's projects it may."""
+        overview = await self._load_release_overview()
+        return overview.describe(source)
+
+    async def _load_release_overview(self) -> ReleaseOverview:
+        """Return how the person's sources stand in all of their projects."""
+        await self._memory.refresh()
+        projects = await self._dependencies.people.get_memberships(self._uid)
+        return ReleaseOverview(self._fold, [self._build_policy(project) for project in sorted(projects)])
+
+    async def list_room_releases(self, proposal: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
+        """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""
+        await self._memory.refresh()
+        overview = ReleaseOverview(self._fold, [self._build_policy(proposal.project, proposal)], noted)
+        return [overview.describe(source) for source in overview.list_sources()]
+
+    async def change_release(self, change: ReleaseChanged, transaction: str) -> None:
+        """Journal where the twin may speak from a source, and take back from rooms what that rules out.
+
+        A repeated `transaction` changes nothing.
+        """
         async with self._edit_lock:
             await self._memory.refresh()
-            transaction = new_transaction()
-            if events := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
-                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
+            events = plan_release(self._fold, change, transaction, self._dependencies.clock.now())
+            await self._memory.commit(events, transaction)
 
     async def load_policy(self, project: str, proposal: RoomQuestion | None = None) -> DisclosurePolicy:
         """Return what the twin may use and say in a project or, given a room's question, in that room.
@@ -164,11 +197,24 @@ class ProfileEditor:
         """
         model = self._dependencies.model
         occasions = await judge_occasions(self._fold.profile, select_listed(proposal), model) if proposal else None
+        is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
+        return self._build_policy(project, proposal, occasions, is_guest=is_guest)
+
+    def _build_policy(
+        self,
+        project: str,
+        proposal: RoomQuestion | None = None,
+        occasions: Fits | None = None,
+        *,
+        is_guest: bool = False,
+    ) -> DisclosurePolicy:
+        """Return a policy with this server's defaults."""
         return DisclosurePolicy(
             self._fold,
             project,
-            is_guest=project not in await self._dependencies.people.get_memberships(self._uid),
+            is_guest=is_guest,
             default_mode=self._dependencies.default_mode,
+            releases_all=self._dependencies.releases_all,
             proposal=proposal,
             occasions=occasions,
         )

@@ -41,6 +41,7 @@ _MAX_SOURCE_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
 _SHARED_WORD_WEIGHT = 0.1  # added to a cosine
+_MIN_CLOSENESS = 0.2  # of an unreleased entry that bears on a question
 
 
 class Speech(Value):
@@ -127,7 +128,7 @@ class Speaker:
         if not self._speaks_freely:
             return None
         if self.model is None:
-            proposed, liked = self._propose_likes()
+            proposed, liked = self._propose_likes(self._entries)
             await self.log_sources(liked)
             return self._build_message("reply", _word_proposed(proposed), liked, proposed)
 
@@ -195,14 +196,38 @@ class Speaker:
     async def _select_note(self) -> list[Source]:
         """Choose the wordings that only the mediator is told, hard limits first.
 
-        Code cannot tell what a wish bears on. Only a choice without food or an outing surely needs no diet.
+        Code cannot tell what a confidential wish bears on. Only a choice without food or an outing surely needs no
+        diet. Any space that is left goes to unreleased entries.
         """
         may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
-        confidential = self.policy.list_entries("mediator")
-        entries = [entry for entry in confidential if may_have_food or entry.value.disclosure != "food"]
-        limits = {entry.id for entry in entries if entry.value.is_hard}
-        note = await self._select_relevant(list(map(_word_entry, entries)), MAX_NOTE_ENTRIES, first=limits)
-        return sorted(note, key=lambda source: source.id not in limits)
+        confidential: list[ProfileEntry] = []
+        unreleased: list[ProfileEntry] = []
+        for entry in self.policy.list_entries("mediator"):
+            if self.policy.awaits_release(entry) and not entry.value.is_hard:
+                unreleased.append(entry)
+            elif may_have_food or entry.value.disclosure != "food":
+                confidential.append(entry)
+
+        limits = {entry.id for entry in confidential if entry.value.is_hard}
+        note = await self._select_relevant(list(map(_word_entry, confidential)), MAX_NOTE_ENTRIES, first=limits)
+        note.sort(key=lambda source: source.id not in limits)
+
+        bearing = await self._select_bearing(unreleased)
+        return note + await self._select_relevant(list(map(_word_entry, bearing)), MAX_NOTE_ENTRIES - len(note))
+
+    async def _select_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep the entries that bear on the question: by their meaning or, offline, as a position would use them."""
+        if not entries:
+            return []
+        if self.model:
+            closeness = await self._measure_closeness([entry.wording for entry in entries])
+            used = {entry.id for entry in entries if closeness[entry.wording] >= _MIN_CLOSENESS}
+        else:
+            _, liked = self._propose_likes(entries)
+            used = set(liked)
+            for _, _, estimate in self._rate_listed(entries):
+                used.update(estimate.evidence)
+        return [entry for entry in entries if entry.id in used or self._names_topic(entry)]
 
     async def _select_relevant(
         self, sources: Sequence[Source], limit: int, raised: Sequence[str] = (), first: Collection[str] = ()
@@ -212,20 +237,27 @@ class Speaker:
         Those whose IDs are in `first` are preferred, then those closest to the question, an option or what was
         `raised`.
         """
-        topics = [self.proposal.question, *self._labels, *raised]
         texts = [source.text for source in sources]
-        stems = collect_stems(" ".join(topics))
-        closeness = {text: _SHARED_WORD_WEIGHT * len(stems & collect_stems(text)) for text in texts}
-        if self.similarity and (len(texts) > limit or sum(map(len, texts)) > _MAX_SOURCE_CHARS):
-            with suppress(RetrievalError):
-                similarities = await self.similarity.compare(list(closeness), topics)
-                for text, cosines in zip(closeness, similarities, strict=True):
-                    closeness[text] += float(cosines.max())
+        if len(texts) <= limit and sum(map(len, texts)) <= _MAX_SOURCE_CHARS:
+            return _fit(sources, _MAX_SOURCE_CHARS)
 
+        closeness = await self._measure_closeness(texts, raised)
         ranked = sorted(sources, key=lambda source: (source.id in first, closeness[source.text]))
         ranked.reverse()  # Of equals, the later one comes first.
         kept = set(_fit(ranked, _MAX_SOURCE_CHARS)[:limit])
         return [source for source in sources if source in kept]
+
+    async def _measure_closeness(self, texts: Sequence[str], raised: Sequence[str] = ()) -> dict[str, float]:
+        """Map each text to its best cosine with the question, an option or what was `raised`, plus shared words."""
+        topics = [self.proposal.question, *self._labels, *raised]
+        stems = collect_stems(" ".join(topics))
+        closeness = {text: _SHARED_WORD_WEIGHT * len(stems & collect_stems(text)) for text in texts}
+        if self.similarity:
+            with suppress(RetrievalError):
+                similarities = await self.similarity.compare(list(closeness), topics)
+                for text, cosines in zip(closeness, similarities, strict=True):
+                    closeness[text] += float(cosines.max())
+        return closeness
 
     def _build_prompt_data(self, **more: object) -> dict[str, object]:
         """Return a prompt's day, project, question, person and `more`, without the empty fields."""
@@ -258,14 +290,14 @@ class Speaker:
         """Add a position and its red lines to an opening without an LLM, by joining the relevant entries' wordings."""
         rated: set[str] = set()
         refused: dict[str, list[tuple[str, str]]] = {}  # issue names and candidate IDs, by entry ID
-        for issue, candidate, estimate in self._rate_listed():
+        for issue, candidate, estimate in self._rate_listed(self._entries):
             rated.update(estimate.evidence)
             is_firm = estimate.basis == "stated" and estimate.score < REFUSED_BELOW
             is_imposed = issue.commits(opening.person, candidate) and not issue.has_avoidable_items
             if is_firm and is_imposed and issue.subject_kind == "option":
                 refused.setdefault(estimate.evidence[0], []).append((issue.name, candidate.id))
 
-        proposed, liked = self._propose_likes()
+        proposed, liked = self._propose_likes(self._entries)
         used = {*rated, *liked}
         entries = [entry for entry in self._entries if entry.id in used or self._names_topic(entry)]
         entries = [entry for entry in entries if not self._is_given_up(entry)]
@@ -284,9 +316,9 @@ class Speaker:
         ]
         return opening.replace(position=self._build_message("position", text, sources, proposed), red_lines=red_lines)
 
-    def _rate_listed(self) -> Iterator[tuple[Issue, Candidate, Estimate]]:
-        """Yield the offline estimates that the entries which the group may hear give each candidate of each issue."""
-        request = self._request.replace(profile=self.policy.profile.replace(entries=self._entries))
+    def _rate_listed(self, entries: Sequence[ProfileEntry]) -> Iterator[tuple[Issue, Candidate, Estimate]]:
+        """Yield the offline estimates that these entries give each candidate of each issue."""
+        request = self._request.replace(profile=self.policy.profile.replace(entries=entries))
         for issue in self.proposal.issues:
             found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
             for candidate in issue.candidates:
@@ -306,8 +338,8 @@ class Speaker:
             return True
         return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in self._labels)
 
-    def _propose_likes(self) -> tuple[dict[str, tuple[Candidate, ...]], list[str]]:
-        """Propose for open issues the person's likes that the group may hear, are not listed and break no limit.
+    def _propose_likes(self, entries: Sequence[ProfileEntry]) -> tuple[dict[str, tuple[Candidate, ...]], list[str]]:
+        """Propose for open issues the likes among these entries that are not listed and break no limit.
 
         Return the candidates by issue name, and the IDs of the entries behind them.
         """
@@ -319,7 +351,7 @@ class Speaker:
 
             listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
             request = self._request.replace(options=listed)
-            wordings = [(entry, entry.wording) for entry in self._entries]
+            wordings = [(entry, entry.wording) for entry in entries]
             liked = find_likes(wordings, issue.name, self.proposal.question)
             if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
                 proposed[issue.name] = candidates

@@ -92,6 +92,6 @@ class ConnectorPoller:
             nonlocal is_current
             is_current = await self._connections.record_poll(connection, polled, fetched.cursor, is_last=is_last)
 
-        upload = NewUpload(polled.person, None, files, new_transaction(), connection=f"{polled.kind}/{polled.name}")
+        upload = NewUpload(polled.person, None, files, new_transaction(), connection=polled.path)
         await self._documents.create_upload(upload, advance)
         return is_current

@@ -649,7 +649,7 @@ FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
   AND f.state IN ('queued', 'reading') AND f.version IS NULL
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
-          u.uploaded_at, f.transaction_id;
+          u.uploaded_at, f.transaction_id, u.connection;
 
 -- name: count_unread_files
 SELECT count(*) FROM upload_file f JOIN upload u ON u.id = f.upload
@@ -738,7 +738,7 @@ GROUP BY source, state
 ORDER BY source, state;
 
 -- name: upload
-SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
+SELECT id, person, project, uploaded_at, left_out, connection FROM upload WHERE id = %(id)s;
 
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),

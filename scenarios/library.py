@@ -245,12 +245,10 @@ class Twin:
             _warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
 
     async def _import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
-        """Read files into the profile, and release what the group may hear. Return the extractor's cautions."""
+        """Read files into the profile, and return the extractor's cautions."""
         cautions = await self.core.import_files(files)
 
         twin = self.core.twin
-        profile = await twin.memory.profile()
-        await twin.editor.release_entries([entry.id for entry in profile.current])
         await twin.editor.refresh_values()
         await twin.memory.observe([])
         return cautions

@@ -136,6 +136,7 @@ class VolatileTwin:
             answerer=build_answerer(model, embedder),
             model=model,
             default_mode="speak_for_me",
+            releases_all=True,
         )
         self.twin = Twin(Principal(person.uid, person.name, person.aliases, person.timezone), dependencies)
 

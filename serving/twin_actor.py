@@ -85,4 +85,5 @@ def build_local_dependencies(settings: Settings, model: ChatModel | None, embedd
         "matcher": build_matcher(model),
         "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
         "default_mode": "speak_for_me" if settings.auth.issuer is None else "show_me_first",
+        "releases_all": False,
     }

@@ -6,7 +6,6 @@ from math import copysign
 from typing import get_args
 
 from actors.profile.fold import ProfileFold
-from actors.profile.plain_views import is_releasable
 from actors.profile.validity import is_repetition, list_stand_ins, resolve_entries
 from actors.profile.value_summary import build_summary
 from parley.errors import RequestError
@@ -98,16 +97,6 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
         if not any(is_repetition(kept, limit) and is_as_strict(kept, limit) for kept in after.limits):
             return limit
     return None
-
-
-def plan_release(fold: ProfileFold, ids: Set[str], key: str, at: datetime) -> list[NewEvent]:
-    """Build the event that lets the group hear the entries with these IDs, as far as they are still releasable."""
-    entries = [entry for entry in fold.profile.current if entry.id in ids and is_releasable(entry)]
-    released = {entry.id: fold.statements[entry.id].replace(audience="group") for entry in entries}
-    if not released:
-        return []
-    event = Corrected(ids=tuple(released), change="group", statements=released)
-    return [NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event)]
 
 
 def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[NewEvent]:

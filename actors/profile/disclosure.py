@@ -1,8 +1,9 @@
 """What a twin may use in one project or room, and taking back what it may no longer use.
 
-The policy gives the profile that votes, and the words that each audience may hear. Withdrawals follow from comparing
-it with what rooms were told, so they cover every way of forgetting or restricting, and a crash only delays them.
-An entry that a newer statement has merely replaced is not taken back.
+The policy gives the profile that votes, and `DisclosurePolicy.find_audience` alone decides who may hear an entry.
+
+Withdrawals follow from comparing the policy with what rooms were told, so they cover every way of forgetting or
+restricting, and a crash only delays them. An entry that a newer statement has merely replaced is not taken back.
 """
 
 from collections import defaultdict
@@ -15,6 +16,7 @@ from pydantic import Field
 from actors.profile.bookings import list_competing, select_other_plans
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.selection import select_for_project, select_for_question
+from actors.profile.sources import ReleaseChoice
 from actors.profile.told import Told
 from parley.events.imports import NEVER
 from parley.events.project import CONVERSATION
@@ -25,8 +27,11 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.base import Audience
 from parley.profile.claims import identify_claim, list_outdated, list_standing
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.scope import Fits
+from parley.profile.sources import TOLD
 from parley.profile.withheld import fingerprint_statements, remove_withheld
+from parley.profile.wording import word_statement
 from parley.records import Evidence, Value
 from parley.rooms.debate import Reach, Source, SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
@@ -43,7 +48,7 @@ class DisclosureOut(Value):
     has_chosen: bool = Field(description="False while `mode` is only the default.")
     group: tuple[Source, ...] = Field(description="What their position and replies may be written from.")
     mediator: tuple[Source, ...] = Field(description="What the mediator may be told in confidence.")
-    kept: tuple[Source, ...] = Field(description="The `self` entries, worded as they would be for a wider audience.")
+    kept: tuple[Source, ...] = Field(description="What nobody hears there, worded as it would be for an audience.")
 
 
 class DisclosurePolicy:
@@ -54,6 +59,7 @@ class DisclosurePolicy:
         project: The project's ID.
         is_guest: The person is no member of the project, and only votes until they choose a mode.
         default_mode: The mode of a member who has not chosen one.
+        releases_all: Every source is released unless its person took it back, and not only what they told the twin.
         proposal: The question of the room in which the twin takes part, if any.
         occasions: What an LLM has judged about that question and the person's occasions.
 
@@ -70,10 +76,13 @@ class DisclosurePolicy:
         *,
         is_guest: bool = False,
         default_mode: SpeakingMode = "show_me_first",
+        releases_all: bool = False,
         proposal: RoomQuestion | None = None,
         occasions: Fits | None = None,
     ) -> None:
         self._fold = fold
+        self._sources = fold.state.sources
+        self._releases_all = releases_all
         self._proposal = proposal
         self._occasions = occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
@@ -105,7 +114,7 @@ class DisclosurePolicy:
     def profile(self) -> Profile:
         """The profile for sealed ballots and checks: what applies here, without unused entries or secret choices.
 
-        It has entries of every audience, so no words may be written from it.
+        Each entry has the audience that it has here. That may be any, so no words may be written from the profile.
         """
         profile = self.whole
         state = self._fold.state
@@ -114,7 +123,7 @@ class DisclosurePolicy:
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
-            entries=tuple(entry for entry in profile.entries if entry.id not in unused),
+            entries=tuple(self._narrow(entry) for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
             plans=select_other_plans(state.bookings, self._proposal) if self._proposal else {},
             calendars=profile.calendars,
@@ -130,28 +139,94 @@ class DisclosurePolicy:
             return select_for_project(profile, self.project, self._fold.state.read_at)
         return select_for_question(profile, self._proposal, self._occasions)
 
-    def list_entries(self, audience: Audience) -> list[ProfileEntry]:
-        """Return the entries of exactly this audience that hold and may be said here, oldest first, in any mode.
+    def find_audience(self, entry: ProfileEntry) -> Audience:
+        """Return who may hear an entry here. All that a twin says to anybody but its person goes by this.
 
-        Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text.
+        - What was posted to a project or shared with it is used only there, and not before guests.
+        - Any other entry has its own audience where its source is released.
+        - Elsewhere, only the mediator may hear it. A fact about the person's life has no bare form, so nobody does.
         """
-        entries = [entry for entry in self._standing if entry.audience == audience and self._is_sayable(entry)]
+        if self.is_released(entry):
+            return entry.audience
+        if self._is_given_to_project(entry):
+            is_at_home = self.project in self._list_projects(entry) and not self._admits_guests
+            return entry.audience if is_at_home else "self"
+        if entry.audience != "group":
+            return entry.audience
+        return "self" if isinstance(entry.value, PersonalFact | Relationship) else "mediator"
+
+    def is_released(self, entry: ProfileEntry) -> bool:
+        """Return whether a private source that holds an entry is released here."""
+        if entry.source_file == CONVERSATION:
+            return False
+        return self._allows(self._sources.find_choices(entry.id, entry.file), is_told=entry.file is None)
+
+    def is_source_released(self, source: str) -> bool:
+        """Return whether what a source has yet to bring will be released here."""
+        return self._allows(self._sources.choices.get(source, {}), is_told=source == TOLD)
+
+    def _allows(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
+        """Return whether a person's `choices`, by project, release something here. By default, what `is_told` is."""
+        if self.project not in choices:
+            return is_told or self._releases_all
+        return choices[self.project].allows(self._proposal.room if self._proposal else None)
+
+    def is_taken_back(self, entry_id: str, file: str | None) -> bool:
+        """Return whether the person has chosen that an entry's private source is not for this project."""
+        choice = self._sources.find_choices(entry_id, file).get(self.project)
+        is_shared = self._fold.state.projects.get(entry_id) == self.project
+        is_shared_again = self.project in self._sources.shared_files.get(file or "", ())
+        return choice is not None and not (choice.is_released or is_shared or is_shared_again)
+
+    def _is_given_to_project(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry comes from a post or a shared file. An imported post is for no project here."""
+        return entry.source_file == CONVERSATION or bool(self._list_projects(entry))
+
+    def _list_projects(self, entry: ProfileEntry) -> set[str]:
+        """Return the projects to which the words behind an entry were posted, or with which they were shared."""
+        projects = set(self._sources.shared_files.get(entry.file or "", ()))
+        if entry.id in self._fold.state.projects:
+            projects.add(self._fold.state.projects[entry.id])
+        return projects
+
+    def _narrow(self, entry: ProfileEntry) -> ProfileEntry:
+        """Return an entry with the audience that it has here."""
+        audience = self.find_audience(entry)
+        return entry if audience == entry.audience else entry.model_copy(update={"audience": audience})
+
+    def list_entries(self, audience: Audience) -> list[ProfileEntry]:
+        """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
+
+        Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text. One that may be outdated
+        is left out.
+        """
+        heard = [entry for entry in self._standing if entry.audience == audience and entry.doubt != "age"]
+        entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
         return [entry for entry in entries if newest[entry.wording] is entry]
+
+    def list_sayable(self) -> list[ProfileEntry]:
+        """Return the entries whose wordings the twin may tell the project's people without asking its person."""
+        return self.list_entries("group") if self.mode == "speak_for_me" else []
+
+    def awaits_release(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry of `profile` goes to the mediator only because its source is not released here."""
+        return entry.audience == "mediator" and entry.id in self._worded_for_group
+
+    def _make_bare(self, entry: ProfileEntry) -> ProfileEntry:
+        """Return an entry in code's wording, which has no reason."""
+        wording = word_statement(entry.model_copy(update={"private": True}), self.whole.timezone)
+        return entry.model_copy(update={"wording": wording})
+
+    @cached_property
+    def _worded_for_group(self) -> set[str]:
+        """The IDs of the entries whose own audience is the group."""
+        return {entry.id for entry in self.whole.entries if entry.audience == "group"}
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
         """The entries that still hold here, of any audience."""
         return list_standing(self.profile)
-
-    def _is_sayable(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry may be said here, whatever its audience.
-
-        One that may be outdated is never said. One from a post is said only in its project, and not before guests.
-        """
-        if entry.doubt == "age":
-            return False
-        return entry.source_file != CONVERSATION or (self.is_posted(entry) and not self._admits_guests)
 
     def is_posted(self, entry: ProfileEntry) -> bool:
         """Return whether an entry was drawn from a post to this project."""
@@ -215,9 +290,14 @@ def find_restricted(
         sentences = posts.get(id, told.quote)  # of a post, or of an entry whose file has been read again
         return Reach.NOBODY if sentences and remove_withheld(sentences, withheld) != sentences else told.reach
 
-    by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]  # Only a choice restricts, and no default.
+    def find_released(id: str, told: Told) -> Reach:
+        """Return how far the release of its source lets an entry go now."""
+        return Reach.NOTE if not told.post and policy.is_taken_back(id, told.file) else Reach.POSTED
+
+    # Only a choice restricts, and no default. Otherwise an upgrade would rewrite the records of earlier rooms.
+    by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]
     unchecked = fold.state.told.list_unchecked(project)
-    allowed = {id: min(by_mode, find_allowed(id, told)) for id, told in unchecked.items()}
+    allowed = {id: min(by_mode, find_released(id, told), find_allowed(id, told)) for id, told in unchecked.items()}
     narrowed = {id: reach for id, reach in allowed.items() if reach < unchecked[id].reach}
     return DisclosureWithdrawn(project=project, allowed=narrowed)
 

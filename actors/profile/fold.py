@@ -7,6 +7,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from actors.profile.bookings import find_event_uid
+from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
 from actors.profile.value_summary import ValueSummaryState
@@ -147,6 +148,7 @@ class FoldState(BaseModel):
     forgotten_version: int = 0  # of the latest event that forgot anything
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
+    sources: SourceState = Field(default_factory=SourceState)
     told: ToldState = Field(default_factory=ToldState)
 
 
@@ -250,6 +252,7 @@ class ProfileFold:
             self.writing.add(event_id, stored)
             self._apply(event_id, stored)
             state.value_summary.apply(event_id, event)
+            state.sources.apply(stored)
             state.told.apply(stored, state.statements)
             self._advance_time(stored.recorded_at)
             state.position = stored.version

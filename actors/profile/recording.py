@@ -11,7 +11,6 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
-from actors.profile.plain_views import release_plain_view
 from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
@@ -23,6 +22,7 @@ from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
+from parley.profile.plain_views import widen_plain_view
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials
@@ -121,8 +121,8 @@ class Recorder:
         Others write a post's context and may read the result, so a post is extracted with only these.
         """
         policy = DisclosurePolicy(self._fold, project or "", default_mode=self._dependencies.default_mode)
-        sayable = policy.list_entries("group") if policy.mode == "speak_for_me" else []
-        known = [entry for entry in entries if not entry.private and (entry in sayable or policy.is_posted(entry))]
+        sayable = {entry.id for entry in policy.list_sayable()}
+        known = [entry for entry in entries if not entry.private and (entry.id in sayable or policy.is_posted(entry))]
         return [entry for entry in known if entry.scope.project in (None, project)]
 
     async def _load(self, event_id: str) -> _Message:
@@ -160,7 +160,7 @@ class Recorder:
         name = report.source + (_SET_ASIDE if report.is_set_aside else "")
         events: dict[str, TwinEvent] = {}
         for number, statement in enumerate(statements):
-            marked = _inherit_privacy(release_plain_view(statement), self._fold.profile.current)
+            marked = _inherit_privacy(widen_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
         events[_make_report_key(name)] = report.replace(statements=len(statements))
         return [

@@ -5,12 +5,23 @@ from collections.abc import Mapping
 from pydantic import BaseModel, Field
 
 from parley.events.chat import MessageSent
-from parley.events.twin import ConsentChanged, Corrected, Disclosed, DisclosureWithdrawn, Forgotten, PreferenceStated
+from parley.events.imports import FilesLinked
+from parley.events.twin import (
+    ConsentChanged,
+    Corrected,
+    Disclosed,
+    DisclosureWithdrawn,
+    Forgotten,
+    PreferenceStated,
+    ReleaseChanged,
+)
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
 from parley.posts import derive_post_id
 from parley.profile.entries import Statement
 from parley.rooms.debate import DisclosureRecord, Reach
+
+_MayRestrict = Corrected | Forgotten | ConsentChanged | ReleaseChanged | FilesLinked | PreferenceStated
 
 
 class Told(BaseModel):
@@ -20,6 +31,7 @@ class Told(BaseModel):
     version: int
     quote: str = ""
     wording: str = ""
+    file: str | None = None
     post: str = ""  # of a post: the ID of the twin's copy, which is forgotten if it is withdrawn
 
 
@@ -47,15 +59,14 @@ class ToldState(BaseModel):
                 for id, reach in record.reaches.items():
                     sources = self.sources.setdefault(record.project, {})
                     if id not in sources or sources[id].reach < reach:
-                        words = statements[id].model_dump(include={"quote", "wording"}) if id in statements else {}
-                        text, is_paragraph, _ = id.partition(":")
-                        post = derive_post_id(parse_owner(stored.stream), text) if is_paragraph else ""
-                        sources[id] = Told(reach=reach, version=stored.version, post=post, **words)
+                        sources[id] = _describe_told(id, reach, stored, statements.get(id))
             case DisclosureWithdrawn(project=project, allowed=allowed):
                 for id in allowed.keys() & self.sources.get(project, {}).keys():
                     self.sources[project][id].reach = allowed[id]
                 self.withdrawn_version = stored.version
-            case Corrected() | Forgotten() | ConsentChanged() | PreferenceStated() | MessageSent(requests_secrecy=True):
+            case MessageSent(requests_secrecy=True):
+                self.changed_version = stored.version
+            case event if isinstance(event, _MayRestrict):
                 self.changed_version = stored.version
 
     def covers(self, record: DisclosureRecord) -> bool:
@@ -73,3 +84,12 @@ class ToldState(BaseModel):
         """
         since = 0 if self.changed_version > self.checked_version else self.checked_version
         return {id: told for id, told in self.sources[project].items() if told.version > since and told.reach}
+
+
+def _describe_told(id: str, reach: Reach, disclosed: StoredEvent, entry: Statement | None) -> Told:
+    """Note how far the event `disclosed` took an `entry` or, without one, the paragraph of a post with this ID."""
+    if entry:
+        return Told(reach=reach, version=disclosed.version, quote=entry.quote, wording=entry.wording, file=entry.file)
+    text, is_paragraph, _ = id.partition(":")
+    post = derive_post_id(parse_owner(disclosed.stream), text) if is_paragraph else ""
+    return Told(reach=reach, version=disclosed.version, post=post)

@@ -219,8 +219,8 @@ class Evaluator:
         """Complete an evaluation from the matcher's findings: settle each issue's checks, then rate its candidates."""
         policy = self.policy
         disclosed: set[str] = set()
-        if proposal.plan and policy and policy.mode == "speak_for_me":
-            disclosed = {entry.id for entry in policy.list_entries("group")}
+        if proposal.plan and policy:
+            disclosed = {entry.id for entry in policy.list_sayable()}
 
         scorer = Scorer(profile, proposal, self.uses_choices, failure is not None)
         checks = {}

@@ -12,6 +12,7 @@ from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
+from parley.profile.plain_views import widen_plain_view
 from parley.records import Span, Value
 
 MAX_KEY_PART_LENGTH = 160  # chars; the journal's keys have at most 512
@@ -24,6 +25,7 @@ class UploadContext(Value):
         sha256: Hash of the uploaded bytes.
         size: Size in bytes.
         project: The project it is shared with, if any.
+        connection: The `kind/name` of the connection that fetched it, if any.
         own: It comes from the person's connected site or account.
         claimed: The byline under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.
@@ -36,6 +38,7 @@ class UploadContext(Value):
     size: int = Field(ge=0)
     uploaded_at: AwareDatetime
     project: str | None = None
+    connection: str | None = None
     own: bool | None = None
     claimed: tuple[str, ...] = ()
     answers: tuple[AnsweredFile, ...] = ()
@@ -76,8 +79,8 @@ def build_preference_event(
         place: Identifies the quote in the event's key, in the same way each time that it is imported.
         revision: The item that has the quote, unless the file is a continuous text.
     """
-    located = statement.replace(source_file=upload.name, span=span)
-    event = PreferenceStated(statement=located, revision=revision, project=upload.project)
+    located = widen_plain_view(statement).replace(source_file=upload.name, span=span)
+    event = PreferenceStated(statement=located, revision=revision, project=upload.project, connection=upload.connection)
     key = f"preference:{place}:{shorten_key(statement.key)}" + (":ended" if statement.is_ending else "")
     if statement.wording:  # One sentence can say several things about one subject, and to different audiences.
         key += f":{hashlib.sha256(statement.wording.encode()).hexdigest()[:8]}"

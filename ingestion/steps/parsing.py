@@ -133,6 +133,7 @@ async def _load_upload(stores: IngestionStores, job: FileJob) -> UploadContext:
         size=job.size,
         project=job.project if job.project in memberships else None,
         uploaded_at=job.uploaded_at,
+        connection=job.connection,
         own=job.own,
         answers=await stores.documents.list_speaker_answers(job.person),
         members=await _list_other_members(stores, job),

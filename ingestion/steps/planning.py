@@ -10,8 +10,11 @@ from ingestion.events.versions import find_settled
 from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
+from ingestion.steps.repetition import find_repetition
 from ingestion.steps.stores import IngestionStores
 from memory.journal.uploads import FileJob
+from parley.events.imports import FilesRepeated, ItemImported
+from parley.journal import select
 from parley.profile.extraction import SourceText
 
 _MAX_MESSAGES_AT_ONCE = 1000  # With more new ones by its owner, a file is a bulk import.
@@ -30,6 +33,7 @@ class ImportPlan:
         is_new_document: Whether the journal lacks the document's own event.
         is_bulk: Whether the uploader has too many new messages to read at once.
         is_deferred: Whether extraction is left to the text queue.
+        repetition: The files of other uploads that it repeats in full, if any.
     """
 
     known_items: Sequence[Item]
@@ -39,6 +43,7 @@ class ImportPlan:
     is_new_document: bool
     is_bulk: bool
     is_deferred: bool
+    repetition: FilesRepeated | None
 
     def list_new_texts(self) -> list[SourceText]:
         """List the uploader's texts that were not imported before, without repeats and oldest first."""
@@ -49,7 +54,7 @@ class ImportPlan:
 
 async def plan_import(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> ImportPlan:
     """Find what the journal lacks of a file. The items that it holds already are tracked in `progress`."""
-    known_items, new_items = await _split_known_and_new(stores, file, progress)
+    known_items, new_items, earlier_files = await _split_known_and_new(stores, file, progress)
     item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
 
     is_bulk = await _is_bulk(stores, file.job, list(item_texts))
@@ -58,6 +63,7 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
 
     document_texts = collect_sources(file.document, file.upload)
     stored_document = await stores.journal.find(file.stream, file.head[0].key)
+    is_copy = stored_document is not None and stored_document.transaction_id != file.job.transaction_id
     return ImportPlan(
         known_items=known_items,
         new_items=new_items,
@@ -66,18 +72,21 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
         is_new_document=stored_document is None,
         is_bulk=is_bulk,
         is_deferred=is_bulk or stores.has_llm,
+        repetition=await find_repetition(stores, file, earlier_files, is_copy=is_copy),
     )
 
 
 async def _split_known_and_new(
     stores: IngestionStores, file: ParsedFile, progress: ProgressReporter
-) -> tuple[list[Item], list[Item]]:
+) -> tuple[list[Item], list[Item], dict[str, str]]:
     """Return the items that the journal holds already, and the new or changed ones.
 
-    Their stored events are also noted in `progress` and `file.items`.
+    The third result has, by item ID, the SHA-256 of each file of another upload that first brought one. The stored
+    events are also noted in `progress` and `file.items`.
     """
     known: list[Item] = []
     new: list[Item] = []
+    earlier_files: dict[str, str] = {}
     for batch in batched(file.document.items, _ITEMS_PER_LOOKUP):
         stored = await stores.journal.read_items(file.stream, [build_item_id(item) for item in batch])
         progress.track(stored)
@@ -89,7 +98,12 @@ async def _split_known_and_new(
                 known.append(item)
             else:
                 new.append(item)
-    return known, new
+
+        for earlier in select(stored, ItemImported):
+            item_id = earlier.event.revision.item
+            if earlier.transaction_id != file.job.transaction_id:
+                earlier_files.setdefault(item_id, earlier.event.sha256)
+    return known, new, earlier_files
 
 
 async def _is_bulk(stores: IngestionStores, job: FileJob, own_items: Sequence[Item]) -> bool:

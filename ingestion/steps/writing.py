@@ -14,6 +14,7 @@ from ingestion.events.authorship import build_item_id
 from ingestion.events.facts import build_fact_versions
 from ingestion.events.normalise import mark_private
 from ingestion.events.statements import build_statement_events
+from ingestion.events.upload import build_event
 from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import Item
@@ -82,6 +83,10 @@ class FileWriter:
         stated = self._build_document_statements()
         imported = document.event.replace(private_quotes=_list_private_quotes(stated), deferred=self._has_llm)
         events = [document.replace(event=imported), *coverage, *silencing, *stated]
+        if repetition := self._plan.repetition:
+            upload = self._file.upload
+            key = f"repeated:{self._job.upload}:{upload.sha256}"
+            events.append(build_event(upload.person, key, upload.uploaded_at, repetition))
 
         stored = await self._journal.append(events, self._job.transaction_id)
         self._progress.track(stored)

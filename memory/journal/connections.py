@@ -27,6 +27,11 @@ class ConnectionKey(Value):
     name: str
 
     @property
+    def path(self) -> str:
+        """Its `kind/name`, by which its uploads refer to it."""
+        return f"{self.kind}/{self.name}"
+
+    @property
     def job(self) -> NewJob:
         """The job that polls this source."""
         lock = f"poll:{derive_id('connection', self.person, self.kind, self.name).hex}"

@@ -33,6 +33,7 @@ from parley.errors import RequestError
 from parley.identity import PersonId, derive_id
 from parley.ports import Clock
 from parley.profile.extraction import Caution
+from parley.profile.sources import identify_source
 
 type ExtraWrite = Callable[[Connection], Awaitable[object]]
 """A write that joins another operation's transaction."""
@@ -66,7 +67,7 @@ class DocumentStore:
             RequestError: 404 for an unknown person or project.
             StorageFull: The files exceed a limit. None of them is kept.
         """
-        id = derive_id("upload", upload.transaction_id).hex
+        id = identify_source(upload.transaction_id)
         files = [await self.store_file(file) for file in upload.files]
         shared = {
             "id": id,
@@ -287,11 +288,17 @@ class DocumentStore:
         if row is None:
             raise RequestError(f"There is no upload {upload!r}.", 404, "Upload files first: POST /upload.")
 
-        id, person, project, uploaded_at, left_out = row
+        id, person, project, uploaded_at, left_out, connection = row
         file_rows = await self._postgres.fetch_all("upload_files", id=upload)
         files = tuple(parse_row(FileRecord, values) for _, *values in file_rows)
         return StoredUpload(
-            id=id, person=person, project=project, uploaded_at=uploaded_at, left_out=left_out, files=files
+            id=id,
+            person=person,
+            project=project,
+            uploaded_at=uploaded_at,
+            left_out=left_out,
+            files=files,
+            connection=connection,
         )
 
     async def list_contributing_files(self, upload: str) -> set[str]:

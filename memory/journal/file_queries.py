@@ -1,10 +1,11 @@
 """What the journal holds of a person's files, who wrote them, and which of those authors the person is."""
 
+import json
 from collections.abc import Collection, Iterable
 from typing import Literal
 
 from memory.journal.events import EventQuery
-from parley.events.imports import DocumentImported
+from parley.events.imports import DocumentImported, ItemImported
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select_events
 from parley.profile.entries import Statement
@@ -97,6 +98,14 @@ class FileQueries:
         With `limit`, return only that many: those that contain the most.
         """
         return await self._find_files("files_with_items", items=list(items), limit=limit)
+
+    async def select_complete(self, files: set[str], items: Collection[str]) -> set[str]:
+        """Return those of the `files` that have brought nothing but these imported items, given by ID."""
+        if not files:
+            return set()
+        by_id = json.dumps(dict.fromkeys(items))  # Postgres finds a key by bisection, but scans an array.
+        beyond = await self._query("items_beyond", stream=self._stream, files=list(files), items=by_id)
+        return files - {item.sha256 for item in select_events(beyond, ItemImported)}
 
     async def _find_files(self, statement: str, **parameters: object) -> set[str]:
         """Run a named statement that selects imported documents, and return their hashes."""

@@ -310,7 +310,7 @@ WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
   AND file_of(payload) IN (SELECT file_of(payload) FROM texts WHERE kind = 'chunk_imported');
 
 -- name: file_of_queued_text
-SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id
+SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
 FROM event e
 JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
@@ -363,3 +363,12 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s
 -- name: measure_text_queue
 SELECT sha256, sum(chars), bool_or(is_bulk) FROM text_queue
 WHERE person = %(person)s AND state = %(state)s AND sha256 IS NOT NULL GROUP BY sha256;
+
+-- name: items_beyond
+-- For each of these files, one of its messages, posts or pages that is not among `items`.
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM unnest(%(files)s::text[]) AS file, LATERAL (
+    SELECT * FROM event
+    WHERE stream = %(stream)s AND kind = 'item_imported' AND file_of(payload) = file
+      AND NOT %(items)s::jsonb ? item_of(payload)
+    LIMIT 1) e;

@@ -38,6 +38,7 @@ class QueuedFile(FileKey):
     project: str | None
     uploaded_at: datetime
     transaction_id: str
+    connection: str | None
 
 
 class TextAmount(Value):

@@ -10,6 +10,7 @@ from pydantic import Field, computed_field
 from memory.jobs import NewJob
 from parley.identity import PersonId, ProjectId
 from parley.profile.extraction import Caution
+from parley.profile.sources import identify_connection
 from parley.records import Value
 
 FileState = Literal["queued", "reading", "ingested", "failed"]
@@ -114,6 +115,7 @@ class FileJob(FileKey):
     attempts: int
     uploaded_at: datetime
     transaction_id: str
+    connection: str | None = None
 
 
 class JournalledFile(FileKey):
@@ -202,6 +204,12 @@ class StoredUpload(Value):
     uploaded_at: datetime
     left_out: tuple[str, ...]
     files: tuple[FileRecord, ...]
+    connection: str | None = None
+
+    @property
+    def source(self) -> str:
+        """The ID by which it is released: its own, or that of the connection that fetched it."""
+        return identify_connection(self.connection) if self.connection else self.id
 
     @property
     def is_done(self) -> bool:

@@ -412,6 +412,8 @@ class ConnectionOut(Model):
     person: str
     kind: str
     name: str
+    source: str
+    """The ID by which it is released."""
     wanted: dict[str, Any]
     every_s: int | None
     """Seconds between polls. Null if it is fetched only once."""
@@ -421,6 +423,8 @@ class ConnectionOut(Model):
     """Machine-readable cause of the last poll's failure."""
     reason: str | None
     """Why the last poll failed, and what to do."""
+    notice: str | None = None
+    """Set on connecting, if it is released to no project."""
 
 
 class ConnectorOut(Model):
@@ -534,7 +538,7 @@ class DisclosureOut(Model):
     mediator: list[parley.rooms.debate.Source]
     """What the mediator may be told in confidence."""
     kept: list[parley.rooms.debate.Source]
-    """The `self` entries, worded as they would be for a wider audience."""
+    """What nobody hears there, worded as it would be for an audience."""
 
 
 class EmailSettingsOut(Model):
@@ -2256,6 +2260,26 @@ class SourceCounts(Model):
     done: int
 
 
+class SourceRelease(Model):
+    """One of your sources: what your twin could say from it, and where it may."""
+
+    source: str
+    """An upload's ID, a connection's `source`, or `told` for your chat and forms."""
+    name: str
+    entries: int
+    """How many things could be said from it. Its text itself is never passed on."""
+    examples: list[str]
+    """A few of them."""
+    released_to: list[str]
+    """The projects in which all of them may be said."""
+    partly_released_to: list[str]
+    """Where only some may, such as from an earlier version."""
+    has_chosen: bool
+    """False if you have yet to be asked about it."""
+    is_relevant: bool
+    """It is not released, and bears on the room that you asked about."""
+
+
 class SpeakerGroup(Model):
     """Files with the same open question, or in which the uploader has the same name.
 
@@ -2463,6 +2487,8 @@ class UploadOut(Model):
     """An accepted upload. Poll GET /uploads/{id} for its progress."""
 
     upload_id: str
+    notice: str | None = None
+    """Set if it is neither released to a project nor shared."""
 
 
 class UploadReview(Model):
@@ -2475,12 +2501,8 @@ class UploadReview(Model):
     """Whose words were read. Open questions come first."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard limits first."""
-    group: list[parley.rooms.debate.Source]
-    """All that the group may hear from these files, by entry ID."""
-    mediator: list[parley.rooms.debate.Source]
-    """All that the mediator may be told in confidence."""
-    releasable: list[parley.rooms.debate.Source]
-    """Plain views that no LLM has judged. `release_upload` releases them."""
+    release: SourceRelease | None
+    """What could be said from it, and where. Null if it is shared."""
     unread: list[UnreadSentence]
     """Enter those that state a limit, and then dismiss them."""
     notice: str

@@ -262,6 +262,9 @@ class Operations:
         With `speak_for_me` it posts your position, and planners may read your `group` entries. With
         `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
         casts sealed ballots.
+
+        It speaks from what you told it, unless you took that back, and from the files and connections that you
+        release to the project: see GET /people/{uid}/releases.
         """
 
     @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
@@ -269,6 +272,23 @@ class Operations:
         self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
     ) -> list[parley.rooms.outcomes.Question]:
         """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
+
+    @operation("GET", "/people/{uid}/releases", query=["room", "limit", "offset"])
+    def list_releases(
+        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.SourceRelease]:
+        """List your private sources, with examples of what your twin could say from each, and where it may.
+
+        With a `room`, only that room is considered, and the unreleased sources that it could use come first.
+        """
+
+    @operation("PATCH", "/people/{uid}/releases/{source}")
+    def change_release(self, uid: str, source: str, *, projects: Mapping[str, bool]) -> None:
+        """Let your twin speak from a source in some of your projects, or take that back.
+
+        Their members, planners and guests may then hear its `group` entries, but never its text. Taking it back
+        covers its other versions too, and hides what your twin has written from it in that project's rooms.
+        """
 
     @operation("PUT", "/people/{uid}/rereading")
     def set_rereading(self, uid: str, *, running: bool) -> None:
@@ -298,12 +318,14 @@ class Operations:
         wanted: Mapping[str, Any] = NOT_GIVEN,
         every_s: int | None = NOT_GIVEN,
         consent: models.GoogleCodeIn | None = NOT_GIVEN,
+        release_to: Sequence[str] | None = NOT_GIVEN,
     ) -> models.ConnectionOut:
         """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
         `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
         and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
-        is connected already keeps its configuration, and is only fetched now.
+        is connected already keeps its configuration, and is only fetched now. Without `release_to`, it keeps
+        its releases, and a new one has none.
         """
 
     @operation("POST", "/plans", headers=["idempotency_key"])
@@ -737,6 +759,13 @@ class Operations:
     def get_record_markdown(self, id: str) -> str:
         """Get a room's decision record as Markdown."""
 
+    @operation("PUT", "/rooms/{id}/releases/{uid}/{source}")
+    def release_in_room(self, id: str, uid: str, source: str) -> None:
+        """Release a source to a room's project or, if you are a guest, to that room alone.
+
+        The twins then debate again, if the room is open and you may ask for another pass.
+        """
+
     @operation("POST", "/rooms/{id}/reopen")
     def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
         """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
@@ -933,17 +962,21 @@ class Operations:
         DELETE /uploads/{id} undoes the import.
         """
 
-    @operation("POST", "/uploads/{id}/release")
-    def release_upload(self, id: str) -> None:
-        """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
-
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
-        self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
+        self,
+        *,
+        person: str,
+        files: list[File],
+        dry_run: bool = NOT_GIVEN,
+        project: str | None = NOT_GIVEN,
+        release_to: Sequence[str] = NOT_GIVEN,
     ) -> models.UploadOut | models.UploadStatus:
         """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
-        An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
+        Your twin speaks from them only in the projects of `release_to`, or in the `project` with which you
+        share them. An unreadable file is reported and does not stop the others. If none is readable, the
+        response is a 4xx.
         """
 
     @operation(

@@ -277,6 +277,19 @@ class FilesLinked(Event):
     replaces: bool | None = None
 
 
+class FilesRepeated(ProjectScoped):
+    """The uploaded file `sha256` holds all that these `files` of earlier uploads have brought. It may be one of them.
+
+    Attributes:
+        is_continuation: It adds only later messages to their conversations, and so is their newer version.
+    """
+
+    kind: Literal["files_repeated"] = "files_repeated"
+    sha256: str
+    files: tuple[str, ...] = Field(min_length=1)
+    is_continuation: bool = False
+
+
 ImportEvent = (
     DocumentImported
     | ChunkImported
@@ -285,4 +298,5 @@ ImportEvent = (
     | AppointmentImported
     | CalendarCovered
     | FilesLinked
+    | FilesRepeated
 )

@@ -27,6 +27,7 @@ class PreferenceStated(ProjectScoped):
         choice: The choice whose reason states it. It is erased with that choice.
         post: The `WordsPosted` that state it. It is forgotten and erased with them.
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
+        connection: The `kind/name` of the connection that fetched its file.
     """
 
     kind: Literal["preference_stated"] = "preference_stated"
@@ -36,6 +37,7 @@ class PreferenceStated(ProjectScoped):
     choice: EventId | None = None
     post: EventId | None = None
     copy_of: EventId | None = None
+    connection: str | None = None
 
 
 class WordsPosted(ProjectScoped):
@@ -86,6 +88,7 @@ class Corrected(Event):
         ids: What was corrected.
         statements: The entries afterwards, by ID.
         decision: The choice afterwards.
+        released_to: In 0.3.0, giving an entry to the group released it. Only the migration sets these projects.
     """
 
     kind: Literal["corrected"] = "corrected"
@@ -93,6 +96,7 @@ class Corrected(Event):
     change: Change
     statements: dict[EventId, Statement] = Field(default_factory=dict)
     decision: OwnChoice | None = None
+    released_to: tuple[str, ...] = ()
 
 
 class Retracted(Event):
@@ -234,6 +238,21 @@ class ConsentChanged(Event):
     change: DisclosureChange
 
 
+class ReleaseChanged(Event):
+    """The person chose whether their twin may speak from a `source` in each of these `projects`, which may be none.
+
+    Attributes:
+        room: The only room in which a guest's release holds.
+        copies: The hashes of the source's files and their versions in other sources. Taking it back covers them too.
+    """
+
+    kind: Literal["release_changed"] = "release_changed"
+    source: str
+    projects: dict[str, bool]
+    room: str | None = None
+    copies: tuple[str, ...] = ()
+
+
 class Disclosed(Event):
     """The twin disclosed something to a room or a planner. This is written before it is sent."""
 
@@ -281,6 +300,7 @@ TwinEvent = (
     | ValueRejected
     | Recommended
     | ConsentChanged
+    | ReleaseChanged
     | Disclosed
     | DisclosureWithdrawn
     | Explained

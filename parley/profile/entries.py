@@ -108,6 +108,11 @@ class Statement(Value):
         return "|".join([self.value.key, *sorted(self.scope.conditions)]) if is_scoped else self.value.key
 
     @property
+    def file(self) -> str | None:
+        """The SHA-256 of the file that states it. None for a message, a post or a form."""
+        return self.span.document if self.span else None
+
+    @property
     def is_vital(self) -> bool:
         """Whether it is an allergy or an access need, to which no other statement can make an exception."""
         return isinstance(self.value, Allergy) or self.value.disclosure == "access"

@@ -93,14 +93,16 @@ class _StoryRun:
     def _teach_twins(self) -> None:
         """Give each twin its person's files, form entries and speaking mode, and add failed imports to `problems`.
 
-        Without an LLM to judge audiences, people also let the group hear their statements.
+        All files are released to the story's project. Without an LLM to judge audiences, people also let the group
+        hear their statements.
         """
         self.narrator.print_heading("What each person gives their own twin")
         uploads = []
         for person in self.story.people:
             self.narrator.print_row(person.name, ", ".join(Path(file).name for file in person.files), person.id)
             if person.files:
-                upload = self.client.upload(person=person.id, files=[*map(self.story.resolve_file, person.files)])
+                files = map(self.story.resolve_file, person.files)
+                upload = self.client.upload(person=person.id, files=[*files], release_to=[self.story.project.id])
                 uploads.append(str(upload.upload_id))
             if person.entries:
                 for entry in self.client.add_entries(person.id, entries=person.entries).entries:

@@ -35,7 +35,7 @@ class _NoVectorStore:
         return []
 
 
-def _release(new: NewEvent) -> NewEvent:
+def _widen(new: NewEvent) -> NewEvent:
     """Return the event with its statement's audience widened from `self` to `group`, unless it is marked as private.
 
     Its person would do so when reviewing an import. Other events are returned unchanged.
@@ -68,13 +68,13 @@ class ProfileTwin:
         self._model = model
 
         self._journal: dict[str, StoredEvent] = {}
-        for event in map(_release, events):
+        for event in map(_widen, events):
             stored = build_stored_event(event, min(event.occurred_at, now), len(self._journal) + 1)
             self._journal.setdefault(str(event.id), stored)
 
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
-        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode)
+        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode, releases_all=True)
         load_namespace = self._load_namespace if model or matcher else None  # Only an LLM reads passages.
         self._evaluator = Evaluator(matcher or build_matcher(model), fold, load_namespace)
 

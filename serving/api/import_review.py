@@ -12,7 +12,8 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from actors.profile.plain_views import is_releasable
+from actors.profile.releases import SourceRelease
+from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from ingestion.replacements.files import ImportedFile
 from ingestion.replacements.store import FileHistory, ReplacementStore
@@ -24,12 +25,11 @@ from parley.identity import PersonId, twin_address
 from parley.journal import StoredEvent, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy
-from parley.profile.claims import identify_claim, list_standing
+from parley.profile.claims import identify_claim
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.unread import UnreadSentence
-from parley.rooms.debate import Source
 from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
@@ -109,9 +109,7 @@ class UploadReview(Schema):
     done: bool
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
-    group: list[Source] = Field(description="All that the group may hear from these files, by entry ID.")
-    mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
-    releasable: list[Source] = Field(description="Plain views that no LLM has judged. `release_upload` releases them.")
+    release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
     unread: list[UnreadSentence] = Field(description="Enter those that state a limit, and then dismiss them.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
@@ -153,8 +151,6 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
     spans = [*(entry.span for entry in entries), *(appointment.busy.span for appointment in profile.busy)]
     is_offline = services.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
-    in_use = [entry for entry in list_standing(profile) if not entry.unused]
-    standing = [entry for entry in in_use if entry.span and entry.span.document in files]
 
     return UploadReview(
         upload_id=upload.id,
@@ -162,9 +158,7 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
         done=upload.is_done,
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile) for entry in difference.learned],
-        group=_list_wordings(entry for entry in standing if entry.audience == "group"),
-        mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
-        releasable=_list_wordings(filter(is_releasable, standing)),
+        release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
         unread=list(profile.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
@@ -173,11 +167,6 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
         failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
         skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
     )
-
-
-def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
-    """Return each entry's ID with the wording that others may hear."""
-    return [Source(id=entry.id, text=entry.wording) for entry in entries]
 
 
 async def open_replacements(services: Services, person: str) -> ReplacementStore:

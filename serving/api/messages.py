@@ -314,7 +314,7 @@ async def post_room_message(
     person = body.person or access.caller.person
     if person is None:
         raise RequestError("Nobody is signed in, so the message has no author.", 422, "Give `person`.")
-    history = await _load_as_participant(id, person, services)
+    history = await load_as_participant(id, person, services)
     return await _post(write_comment(history, person, body.text, body.replies_to, idempotency_key), history, services)
 
 
@@ -336,7 +336,7 @@ async def send_position(services: Services, access: Access, id: Uid, uid: Uid, b
 
     It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
     """
-    history = await _load_as_participant(id, uid, services)
+    history = await load_as_participant(id, uid, services)
     return await _post(write_position(history, uid, body.text), history, services)
 
 
@@ -344,7 +344,7 @@ async def send_position(services: Services, access: Access, id: Uid, uid: Uid, b
 @operation(is_self("uid") & in_room("id"), limit="comments")
 async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, body: RoomNoteIn) -> None:
     """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
-    history = await _load_as_participant(id, uid, services)
+    history = await load_as_participant(id, uid, services)
     await _append(write_note(history, uid, body.text), history, services)
 
 
@@ -358,11 +358,11 @@ async def request_pass(services: Services, access: Access, id: Uid) -> None:
     if await access.manages_room(id):
         await _append(PassRequested(), await load_history(id, services), services)
     else:
-        history = await _load_as_participant(id, access.caller.person, services)
+        history = await load_as_participant(id, access.caller.person, services)
         await _append(PassRequested(person=access.caller.person), history, services)
 
 
-async def _load_as_participant(room: str, person: str | None, services: Services) -> RoomHistory:
+async def load_as_participant(room: str, person: str | None, services: Services) -> RoomHistory:
     """Return a room's history, or raise RequestError (409) if the person has no seat in it."""
     history = await load_history(room, services)
     if person not in history.get_config().proposal.participants:

@@ -163,6 +163,9 @@ async def change_disclosure(services: Services, access: Access, uid: Uid, id: Ui
 
     With `speak_for_me` it posts your position, and planners may read your `group` entries. With `show_me_first` only
     the mediator reads your position until you send it. With `only_vote` your twin only casts sealed ballots.
+
+    It speaks from what you told it, unless you took that back, and from the files and connections that you release to
+    the project: see GET /people/{uid}/releases.
     """
     await services.adapters.registry.get_person(uid)
     if body.mode == "speak_for_me":

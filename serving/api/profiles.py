@@ -10,7 +10,6 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
-from actors.profile.plain_views import release_plain_view
 from actors.profile.value_summary import build_summary
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.profile_editor import ProfileEditor
@@ -31,6 +30,7 @@ from parley.journal import NewEvent, select_events
 from parley.profile.base import Audience
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
 from parley.profile.entries import Change, Statement
+from parley.profile.plain_views import widen_plain_view
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
@@ -410,7 +410,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
     if is_private_entry(description):
         statement = statement.make_private()
     if entry.audience is None:
-        return release_plain_view(statement)
+        return widen_plain_view(statement)
     if entry.audience == "self" or (entry.audience == "mediator" and not entry.value.is_hard):
         statement = statement.make_private(confidential=True)
     return statement.replace(audience=entry.audience, wording=entry.wording)

@@ -24,6 +24,7 @@ from serving.api.messages import PositionIn, send_position, withdraw_room_messag
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, name_waiting, remove_participant
 from serving.api.profile_view import load_evidence
+from serving.api.releases import answer_release, ask_about_releases
 from serving.api.schema import Offset, PageSize, Uid
 from serving.api.submissions.changes import CloseIn, close_room, reopen_room
 from serving.api.submissions.recording import SubmissionOut
@@ -65,6 +66,7 @@ async def list_questions(
     questions = await _ask_in_rooms(rooms, conflicts, uid, services, access)
     if offset:
         return questions
+    questions += await ask_about_releases(uid, services)
     questions += [question async for question in _ask_about_uploads(uid, services)]
     return questions + await _ask_about_unread(uid, services)
 
@@ -278,6 +280,8 @@ async def _carry_out(question: Question, answer: str, services: Services, access
             await remove_participant(services, access, room, newcomer)
         case [room, "attendance", option], _:
             await close_room(services, access, room, CloseIn(accept=option))
+        case [_, "release", source], _:
+            await answer_release(services, person, source, answer)
         case [_, "speaker", file], _:
             change = DocumentChangeIn(speakers=[] if answer == _NOBODY else [answer])
             await change_document(services, access, person, file, change)

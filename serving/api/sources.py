@@ -17,10 +17,12 @@ from memory.journal.text_queue import TextQueue
 from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.llm.cause import BUDGET_SHARES, Priority
+from parley.profile.sources import identify_connection
 from parley.records import Value
 from parley.settings import Settings
 from serving.api.monitoring import DeadLetterOut, present_dead_letter
 from serving.api.operation import operation, route
+from serving.api.releases import MAX_PROJECTS, RELEASE_TO, explain_unreleased, release_only_to
 from serving.api.schema import Credential, Offset, Schema, Uid
 from serving.api.settings import require_llm
 from serving.api.uploads import UploadStatus, estimate_cost, list_uploads
@@ -90,6 +92,7 @@ class ConnectionIn(Schema):
     wanted: dict[str, Any] = Field(default_factory=dict)
     every_s: int | None = Field(None, ge=60, description="Seconds between polls. The default depends on the kind.")
     consent: GoogleCodeIn | None = Field(None, description="What came of POST /people/{uid}/google-consent.")
+    release_to: list[Uid] | None = Field(None, max_length=MAX_PROJECTS, description=RELEASE_TO)
 
 
 class ConnectionOut(Schema):
@@ -98,12 +101,14 @@ class ConnectionOut(Schema):
     person: PersonId
     kind: str
     name: str
+    source: str = Field(description="The ID by which it is released.")
     wanted: dict[str, Any]
     every_s: int | None = Field(description="Seconds between polls. Null if it is fetched only once.")
     next_at: datetime | None
     polled_at: datetime | None
     code: str | None = Field(description="Machine-readable cause of the last poll's failure.")
     reason: str | None = Field(description="Why the last poll failed, and what to do.")
+    notice: str | None = Field(default=None, description="Set on connecting, if it is released to no project.")
 
 
 class RereadingIn(Schema):
@@ -246,14 +251,23 @@ async def connect(
     `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
     For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
     With an empty body, a source that is connected already keeps its configuration, and is only fetched now.
+    Without `release_to`, it keeps its releases, and a new one has none.
     """
     await services.adapters.registry.get_person(uid)
     connection = ConnectionKey(person=uid, kind=kind, name=name)
-    if body.model_fields_set or not await services.adapters.connections.poll_now(connection):
+    source = identify_connection(connection.path)
+    is_new = await services.adapters.connections.find(connection) is None
+    if is_new or body.release_to is not None:  # An earlier connection of the same name may have been released.
+        await release_only_to(services, uid, source, body.release_to or ())
+
+    if body.model_fields_set - {"release_to"} or not await services.adapters.connections.poll_now(connection):
         await _save_connection(connection, body, services)
     stored = await services.adapters.connections.find(connection)
     assert stored is not None
-    return _present_connection(stored)
+    presented = _present_connection(stored)
+    if is_new and not body.release_to:
+        presented.notice = explain_unreleased(uid, source)
+    return presented
 
 
 async def _save_connection(connection: ConnectionKey, body: ConnectionIn, services: Services) -> None:
@@ -283,7 +297,7 @@ async def disconnect(
         await services.adapters.registry.get_person(uid)
         await end_coverage(services.adapters.journal, connection, services.adapters.clock.now())
     if erase:
-        return await services.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
+        return await services.hosts.erase(ErasureTarget(what="source", of=uid, name=connection.path))
     if not await services.adapters.connections.delete(connection):
         raise RequestError(f"{uid} has no source {kind} {name!r}.", 404, f"GET /people/{uid}/ingestion lists them.")
     return None
@@ -291,7 +305,7 @@ async def disconnect(
 
 def _present_connection(stored: SourceConnection) -> ConnectionOut:
     """Convert a connection to its API form, without its credentials."""
-    return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}))
+    return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}), source=identify_connection(stored.path))
 
 
 @route("POST /people/{uid}/google-consent", errors=[404, 409])

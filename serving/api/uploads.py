@@ -8,7 +8,6 @@ from typing import Annotated, BinaryIO, Literal
 
 from pydantic import ConfigDict, Field
 
-from actors.profile_editor import ProfileEditor
 from ingestion.extraction.grounding import ExtractionResponse
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from ingestion.extraction.prompts import SYSTEM_PROMPT
@@ -22,6 +21,7 @@ from parley.identity import PersonId, new_transaction
 from parley.llm.type_notation import describe_schema
 from parley.people import Person
 from parley.profile.extraction import Author
+from parley.profile.sources import identify_source
 from serving.api.import_review import (
     UploadReview,
     build_review,
@@ -31,6 +31,7 @@ from serving.api.import_review import (
 )
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
+from serving.api.releases import explain_unreleased, release_new_upload
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
@@ -77,6 +78,7 @@ class UploadOut(Schema):
     """An accepted upload. Poll GET /uploads/{id} for its progress."""
 
     upload_id: str
+    notice: str | None = Field(default=None, description="Set if it is neither released to a project nor shared.")
 
 
 class ImportProgress(Schema):
@@ -138,17 +140,27 @@ class Excerpt(Schema):
 @route("POST /upload", status=202, errors=[404, 415, 507], core=True)
 @operation(is_self("person") & if_present(is_member, "project"), limit="uploads")
 async def upload(
-    services: Services, access: Access, person: str, files: Sequence[NamedFile], project: str | None, dry_run: bool
+    services: Services,
+    access: Access,
+    person: str,
+    files: Sequence[NamedFile],
+    project: str | None,
+    dry_run: bool,
+    release_to: Sequence[str] = (),
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
+    Your twin speaks from them only in the projects of `release_to`, or in the `project` with which you share them.
     An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
     """
     if len(files) > MAX_FILES:
         raise RequestError(f"Too many files: {len(files)}.", 413, f"Send at most {MAX_FILES} per upload.")
     owner = await services.adapters.registry.get_person(person)
-    if project is not None:
-        await require_member(services, person, project)
+    if project and set(release_to) - {project}:
+        advice = "Send either `project` or `release_to`."
+        raise RequestError("Files that are shared with a project are used only there.", 422, advice)
+    for named in [project] if project else release_to:
+        await require_member(services, person, named)
 
     received = _ReceivedFiles(files, services.settings.serve.max_upload_mb * 1024 * 1024)
     if dry_run:
@@ -158,8 +170,11 @@ async def upload(
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
     new = NewUpload(person, project, stored, new_transaction(), received.skipped)
+    if not project:  # First, so that no accepted upload lacks its choice.
+        await release_new_upload(services, person, identify_source(new.transaction_id), release_to)
     upload_id = await documents.create_upload(new)
-    return UploadOut(upload_id=upload_id)
+    notice = None if project or release_to else explain_unreleased(person, upload_id)
+    return UploadOut(upload_id=upload_id, notice=notice)
 
 
 class _ReceivedFiles:
@@ -292,15 +307,6 @@ def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: 
         tokens_left=cost.tokens,
         cost_left=llm.compute_dollars(cost),
     )
-
-
-@route("POST /uploads/{id}/release", status=204, errors=[404])
-@operation(owns_upload("id"))
-async def release_upload(services: Services, access: Access, id: str) -> None:
-    """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
-    upload = await services.adapters.documents.get_upload(id)
-    review = await build_review(services, upload)
-    await services.twin(upload.person).call(ProfileEditor.release_entries, [entry.id for entry in review.releasable])
 
 
 @route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])

@@ -22,7 +22,9 @@ def import_files(
     person: Annotated[str, Option(help="The ID of the person whose data it is.")],
     project: Annotated[str | None, Option(help="Share the content with this project's members.")] = None,
     dry_run: Annotated[bool, Option("--dry-run", help="Report what the files contain and store nothing.")] = False,
-    release: Annotated[bool, Option("--release", help="Without an LLM: let groups hear the plain views.")] = False,
+    release_to: Annotated[
+        list[str] | None, Option(metavar="PROJECT", help="Let the twin speak from it in this project. Repeatable.")
+    ] = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -30,7 +32,7 @@ def import_files(
     from serving.cli.uploads import FileImport
 
     with open_client(url) as client:
-        result = FileImport(client, person, project, dry_run, release)
+        result = FileImport(client, person, project, dry_run, release_to or [])
         result.run(paths, interactive=_is_terminal() and not as_json)
 
     output = {

@@ -36,7 +36,7 @@ class FileImport:
     Attributes:
         project: The project to share the content with, if any.
         dry_run: Whether the server only parses the files and stores nothing.
-        release: Whether the group may hear the plain views that no LLM has judged.
+        release_to: The projects in which the twin may speak from the files.
         files: The result for each file, filled by `run`. An archive has one per member.
         skipped: The server's notes on what it skipped, such as the images in an archive.
         reviews: The review of each upload. A large import has several, and a dry run none.
@@ -47,7 +47,7 @@ class FileImport:
     person: str
     project: str | None = None
     dry_run: bool = False
-    release: bool = False
+    release_to: list[str] = field(default_factory=list)
     files: list[models.FileStatus] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
     reviews: list[models.UploadReview] = field(default_factory=list)
@@ -84,8 +84,6 @@ class FileImport:
         for upload in uploads:
             if interactive:
                 _ask_questions(self.client, upload)
-            if self.release:
-                self.client.release_upload(upload)
             self._record(self.client.get_upload(upload, review=True))
 
     @property
@@ -139,6 +137,7 @@ class FileImport:
                     files=[(name, stack.enter_context(path.open("rb"))) for name, path in batch],
                     project=self.project,
                     dry_run=self.dry_run,
+                    release_to=self.release_to,
                 )
         except (OSError, Problem) as error:
             if isinstance(error, Problem) and error.status >= 500:
@@ -226,9 +225,7 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
         "Whose words were read": _truncate(speakers),
         "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
-        "The group may hear": _truncate([entry.text for entry in review.group]),
-        "The mediator may hear, in confidence": _truncate([entry.text for entry in review.mediator]),
-        "Kept to yourself, unless you import with --release": _truncate([entry.text for entry in review.releasable]),
+        "What your twin could say": _describe_release(review.release),
         "Not understood": _describe_unread(review),
         "No longer holds": _truncate([_quote(entry) for entry in review.ended]),
         "Replaced": _truncate(replaced),
@@ -241,6 +238,23 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
         if paragraphs:
             yield title
             yield from (f"  {line}" for paragraph in paragraphs for line in paragraph.splitlines())
+
+
+def _describe_release(release: models.SourceRelease | None) -> list[str]:
+    """Return examples of what a twin could say from an upload, and where it may. A shared upload has no `release`."""
+    if release is None:
+        return []
+
+    lines = list(release.examples) or ["Nothing so far."]
+    if further := release.entries - len(release.examples):
+        lines.append(f"and {further:,} more")
+    if release.released_to:
+        lines.append(f"Released to: {', '.join(release.released_to)}.")
+    if release.partly_released_to:
+        lines.append(f"Released in part to: {', '.join(release.partly_released_to)}.")
+    if not (release.released_to or release.partly_released_to):
+        lines.append("Released to no project. To let your twin speak from it, import it with --release-to PROJECT.")
+    return lines
 
 
 def _describe_unread(review: models.UploadReview) -> list[str]:

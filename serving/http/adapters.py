@@ -28,6 +28,7 @@ from serving.api.completions import Completion, CompletionIn
 from serving.api.messages import ProjectMessage
 from serving.api.operation import Operation
 from serving.api.personal_data import ImportOut
+from serving.api.releases import MAX_PROJECTS, RELEASE_TO
 from serving.api.room_view import ActionOut
 from serving.api.schema import Problem, Schema, Uid
 from serving.api.sessions import ServerOut, SignInEmailIn, SignInIn
@@ -125,13 +126,14 @@ async def upload(
     person: Annotated[str, Form(pattern=UID_PATTERN)],
     files: Annotated[list[UploadFile], File(description="Files in any supported format, or zips of them.")],
     project: Annotated[str | None, Form(pattern=UID_PATTERN, description="Share the files with this project.")] = None,
+    release_to: Annotated[list[Uid], Form(max_length=MAX_PROJECTS, description=RELEASE_TO)] = [],  # noqa: B006
     dry_run: Annotated[bool, Query(description="Parse and report (200) without storing anything.")] = False,
 ) -> UploadOut | UploadStatus:
     """Upload the files of a multipart form. A dry run answers with 200 instead of 202."""
     if dry_run:
         response.status_code = 200
     named = [(part.filename or "unnamed", part.file) for part in files]
-    return await uploads.upload(services, access, person, named, project, dry_run)
+    return await uploads.upload(services, access, person, named, project, dry_run, release_to)
 
 
 async def import_person(

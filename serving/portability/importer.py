@@ -32,11 +32,14 @@ from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
+    Corrected,
     Disclosed,
     DisclosureWithdrawn,
     Explained,
     Forgotten,
+    PreferenceStated,
     Recommended,
+    ReleaseChanged,
     TimeBooked,
     TwinEvent,
     WordsPosted,
@@ -55,7 +58,9 @@ _BATCH_SIZE = 250
 _MARKUP_CHARS = 60  # roughly, around a text in a request
 _IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "waiting"}  # This server has another LLM.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_LOCAL_KINDS = {kind.get_kind() for kind in (ConsentChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)}
+_LOCAL_KINDS = {
+    kind.get_kind() for kind in (ConsentChanged, ReleaseChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)
+}
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
@@ -80,6 +85,7 @@ class ExportImporter:
         try:
             self._archive = ZipFile(file)
             self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
+            self._connections = {upload.transaction_id: upload.connection for upload in self.manifest.uploads}
             self._check_size()
             self._map_ids()
             for events in batched(self._convert_events(), _BATCH_SIZE):
@@ -250,6 +256,10 @@ class ExportImporter:
                 return event.replace(projects=())
             case WordsPosted():
                 return event.replace(project=None, context=(), needs_extraction=is_waiting)
+            case Corrected():
+                return event.replace(released_to=())
+            case PreferenceStated():  # Before 0.4.0, only its upload named its connection.
+                return event.replace(project=None, connection=self._connections.get(stored.transaction_id))
             case ProjectScoped():
                 return event.replace(project=None)
             case _:

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
-from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound, FilesLinked
+from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound, FilesLinked, FilesRepeated
 from parley.events.project import (
     DocumentShared,
     MessagePosted,
@@ -28,6 +28,7 @@ from parley.events.twin import (
     ExtractionFinished,
     Forgotten,
     Recommended,
+    ReleaseChanged,
     ResultRemembered,
     Retracted,
     UnreadDismissed,
@@ -105,6 +106,8 @@ def list_twin_events() -> list[JournalEvent]:
         Corrected(ids=[ID], change="confirm", statements={ID: stated.statement}),
         Retracted(ids=[ID]),
         FilesLinked(sha256="b" * 64, earlier="a" * 64, replaces=True),
+        FilesRepeated(sha256="b" * 64, files=["a" * 64], is_continuation=True),
+        ReleaseChanged(source="told", projects={"trip": False}),
         Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
         Recommended(recommendation={"request": request, "advice": []}),
         ConsentChanged(change={"project": "trip", "mode": "only_vote"}),

@@ -7,7 +7,7 @@ from parley.text.locale import load_locales
 from parley.text.words import load_given_names, split_words
 
 
-def is_releasable(statement: Statement) -> bool:
+def is_plain_view(statement: Statement) -> bool:
     """Return whether a statement that nobody else may hear yet is harmless enough for the group.
 
     That is a skill, or a taste or opinion with no condition and about no person, unless it is private or an LLM chose
@@ -21,9 +21,9 @@ def is_releasable(statement: Statement) -> bool:
     return isinstance(value, Skill)
 
 
-def release_plain_view(statement: Statement) -> Statement:
+def widen_plain_view(statement: Statement) -> Statement:
     """Return the statement with the audience "group" if it is a harmless taste, skill or opinion, else unchanged."""
-    return statement.replace(audience="group") if is_releasable(statement) else statement
+    return statement.replace(audience="group") if is_plain_view(statement) else statement
 
 
 def _may_concern_person(view: Leaning) -> bool:

@@ -1,0 +1,129 @@
+"""Show a person their sources with what each could say, and build the events that release one or take it back."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from pydantic import Field
+
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from parley.events.project import CONVERSATION
+from parley.events.twin import Corrected, ReleaseChanged
+from parley.identity import twin_address
+from parley.journal import NewEvent
+from parley.profile.claims import list_outdated
+from parley.profile.entries import ProfileEntry
+from parley.profile.plain_views import is_plain_view
+from parley.profile.sources import TOLD
+from parley.records import Value
+
+MAX_EXAMPLES = 3
+_TOLD_NAME = "What you told your twin"
+
+
+class SourceRelease(Value):
+    """One of your sources: what your twin could say from it, and where it may."""
+
+    source: str = Field(description="An upload's ID, a connection's `source`, or `told` for your chat and forms.")
+    name: str
+    entries: int = Field(description="How many things could be said from it. Its text itself is never passed on.")
+    examples: tuple[str, ...] = Field(description="A few of them.")
+    released_to: tuple[str, ...] = Field(description="The projects in which all of them may be said.")
+    partly_released_to: tuple[str, ...] = Field(description="Where only some may, such as from an earlier version.")
+    has_chosen: bool = Field(description="False if you have yet to be asked about it.")
+    is_relevant: bool = Field(description="It is not released, and bears on the room that you asked about.")
+
+
+class ReleaseOverview:
+    """A person's private sources, as they stand in some projects.
+
+    Args:
+        policies: One for each of those projects.
+        relevant: The IDs of the entries that bear on a room.
+    """
+
+    def __init__(self, fold: ProfileFold, policies: Sequence[DisclosurePolicy], relevant: Collection[str] = ()) -> None:
+        self._choices = fold.state.sources.choices
+        self._entries = _group_by_source(fold)
+        self._policies = policies
+        self._relevant = relevant
+
+    def list_sources(self) -> list[str]:
+        """Return `TOLD`, and then the sources from which anything could be said, newest first."""
+        return list(dict.fromkeys([TOLD, *reversed(self._entries)]))
+
+    def describe(self, source: str) -> SourceRelease:
+        """Say what could be said from a source, and where. It may have no entries yet."""
+        entries = self._entries.get(source, [])
+        released_to: list[str] = []
+        partly_released_to: list[str] = []
+        relevant: list[ProfileEntry] = []
+        for policy in self._policies:
+            kept = [entry for entry in entries if not (entry.audience == "group" and policy.is_released(entry))]
+            relevant += [entry for entry in kept if entry.id in self._relevant]
+            is_released = not kept if entries else policy.is_source_released(source)
+            if is_released:
+                released_to.append(policy.project)
+            elif len(kept) < len(entries):
+                partly_released_to.append(policy.project)
+
+        return SourceRelease(
+            source=source,
+            name=_TOLD_NAME if source == TOLD else _name_files(entries),
+            entries=len({entry.wording for entry in entries}),
+            examples=_choose_examples(relevant or entries),
+            released_to=tuple(released_to),
+            partly_released_to=tuple(partly_released_to),
+            has_chosen=source == TOLD or source in self._choices or bool(released_to),
+            is_relevant=bool(relevant),
+        )
+
+
+def plan_release(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
+    """Build the events that release a source to projects, or take it back. `key` is their idempotency key.
+
+    Version 0.3.0 stored the plain views of a file as `self`. A release gives them the audience that they get today.
+    """
+    if not all(change.projects.values()):
+        change = change.replace(copies=sorted(fold.state.sources.list_copies(change.source)))
+    stream = twin_address(fold.person)
+    events: list[NewEvent] = [NewEvent(stream=stream, key=f"release:{key}", occurred_at=at, event=change)]
+
+    entries = _group_by_source(fold).get(change.source, [])
+    older_views = [entry.id for entry in entries if entry.audience == "self"]
+    if older_views and any(change.projects.values()):
+        widened = {id: fold.statements[id].replace(audience="group") for id in older_views}
+        correction = Corrected(ids=tuple(widened), change="group", statements=widened)
+        events.append(NewEvent(stream=stream, key=f"correction:{key}", occurred_at=at, event=correction))
+    return events
+
+
+def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
+    """Return the entries that a release would let the twin say, by the ID of each private source, oldest first."""
+    sources = fold.state.sources
+    outdated = {entry.id for entry in list_outdated(fold.profile)}
+
+    grouped: dict[str, list[ProfileEntry]] = defaultdict(list)
+    for entry in fold.profile.entries:
+        if entry.id in outdated or entry.unused or entry.source_file == CONVERSATION:
+            continue
+        if entry.audience == "group" or (entry.file and is_plain_view(entry)):
+            for source in sorted(sources.list_holders(entry) - sources.shared_sources):
+                grouped[source].append(entry)
+    return grouped
+
+
+def _choose_examples(entries: Sequence[ProfileEntry]) -> tuple[str, ...]:
+    """Return a few distinct wordings that are spread evenly over these entries."""
+    wordings = list(dict.fromkeys(entry.wording for entry in entries))
+    step = max(1, len(wordings) // MAX_EXAMPLES)
+    return tuple(wordings[::step][:MAX_EXAMPLES])
+
+
+def _name_files(entries: Sequence[ProfileEntry]) -> str:
+    """Name the files that state these entries, as in "diary.md and 4 other files"."""
+    names = list(dict.fromkeys(entry.source_file for entry in reversed(entries) if entry.source_file))
+    if len(names) > 2:
+        return f"{names[0]} and {len(names) - 1:,} other files"
+    return " and ".join(names)

@@ -1,0 +1,147 @@
+"""Keep track of which sources hold a person's entries, and of the projects to which they are released."""
+
+from collections.abc import Collection, Iterable
+
+from pydantic import BaseModel, Field
+
+from parley.events.imports import FilesLinked, FilesRepeated
+from parley.events.twin import Corrected, PreferenceStated, ReleaseChanged
+from parley.journal import StoredEvent
+from parley.profile.entries import Statement
+from parley.profile.sources import TOLD, identify_source
+from parley.records import Value
+
+
+class ReleaseChoice(Value):
+    """A person's choice of whether their twin may speak from something in one project.
+
+    Attributes:
+        version: Its position in the journal. Of several choices that cover an entry, the latest holds.
+        rooms: The only rooms in which a guest's release holds. Empty for a member's.
+    """
+
+    version: int
+    is_released: bool
+    rooms: frozenset[str] = frozenset()
+
+    def allows(self, room: str | None) -> bool:
+        """Return whether the twin may speak in this room of the project or, for None, outside its rooms."""
+        return self.is_released and (not self.rooms or room in self.rooms)
+
+
+class SourceState(BaseModel):
+    """A person's sources and releases, as folded from their journal. Files are named by SHA-256.
+
+    Attributes:
+        holders: The sources that hold each file. There are several if it was uploaded again.
+        versions: All versions of each file that has more than one.
+        shared_files: The projects with which a file was shared when it was uploaded again.
+        shared_sources: The uploads that were shared with a project.
+        choices: By what they cover, and then by project. That is a source, a file that follows its other versions, or
+            an entry that was released in 0.3.0. A source is missing until its person has answered for it.
+    """
+
+    holders: dict[str, set[str]] = Field(default_factory=dict)
+    versions: dict[str, set[str]] = Field(default_factory=dict)
+    shared_files: dict[str, set[str]] = Field(default_factory=dict)
+    shared_sources: set[str] = Field(default_factory=set)
+    choices: dict[str, dict[str, ReleaseChoice]] = Field(default_factory=dict)
+
+    def find_choices(self, entry_id: str, file: str | None) -> dict[str, ReleaseChoice]:
+        """Return the choice that holds for an entry in each project that has one. `file` is the one that states it."""
+        if file is None:
+            return self._find_latest([TOLD])
+        return self._find_latest([entry_id, file, *self.holders.get(file, ())])
+
+    def list_holders(self, statement: Statement) -> set[str]:
+        """Return the IDs of the sources that hold a statement."""
+        return self.holders.get(statement.file, set()) if statement.file else {TOLD}
+
+    def list_sources(self, statement: Statement) -> set[str]:
+        """Return the IDs of the sources that hold a statement, or another version of its file."""
+        sources = set(self.list_holders(statement))
+        for version in self.versions.get(statement.file or "", ()):
+            sources.update(self.holders.get(version, ()))
+        return sources
+
+    def list_copies(self, source: str) -> set[str]:
+        """Return the files of other sources that are copies or versions of this source's files."""
+        related: set[str] = set()
+        for file, holders in self.holders.items():
+            if source in holders:
+                related |= self.versions.get(file, {file})
+        return {file for file in related if self.holders.get(file) != {source}}
+
+    def apply(self, stored: StoredEvent) -> None:
+        """Change the state by the next event of the twin's stream."""
+        match event := stored.event:
+            case PreferenceStated(statement=Statement(file=str(file)), copy_of=None):
+                source = identify_source(stored.transaction_id, event.connection)
+                self._add_files(source, [file], event.project)
+            case FilesRepeated():
+                self._add_repetition(identify_source(stored.transaction_id), event)
+            case FilesLinked(replaces=True):
+                self._inherit(event.sha256, [event.earlier])
+            case FilesLinked(replaces=False) if event.earlier in self.versions.get(event.sha256, ()):
+                self._disinherit(event.sha256)
+            case ReleaseChanged():
+                self._change_release(event, stored.version)
+            case Corrected() if event.released_to:
+                choice = ReleaseChoice(version=stored.version, is_released=True)
+                for entry_id in event.ids:
+                    self.choices[entry_id] = dict.fromkeys(event.released_to, choice)
+
+    def _find_latest(self, covered: Iterable[str]) -> dict[str, ReleaseChoice]:
+        """Return by project the latest choice about any of these sources, files and entries."""
+        latest: dict[str, ReleaseChoice] = {}
+        for key in covered:
+            for project, choice in self.choices.get(key, {}).items():
+                if project not in latest or latest[project].version < choice.version:
+                    latest[project] = choice
+        return latest
+
+    def _add_files(self, source: str, files: Iterable[str], project: str | None) -> None:
+        """Note that a source holds these files, and whether it was shared with a `project`."""
+        for file in files:
+            self.holders.setdefault(file, set()).add(source)
+        if project:
+            self.shared_sources.add(source)
+
+    def _add_repetition(self, source: str, event: FilesRepeated) -> None:
+        """Note that an upload holds earlier files too, whose entries are not stated again."""
+        if event.is_continuation:
+            self._inherit(event.sha256, event.files)
+        self._add_files(source, [event.sha256, *event.files], event.project)
+        if event.project:
+            for file in event.files:
+                self.shared_files.setdefault(file, set()).add(event.project)
+
+    def _inherit(self, newer: str, earlier: Collection[str]) -> None:
+        """Make a file a version of `earlier` ones, and give it the releases that all of them have now."""
+        family: set[str] = set()
+        for file in (newer, *earlier):
+            family |= self.versions.get(file, {file})
+        self.versions |= dict.fromkeys(family, family)
+
+        first, *others = [self._find_latest([file, *self.holders.get(file, ())]) for file in earlier]
+        for project, choice in first.items():
+            if all(project in choices and choices[project].is_released for choices in (first, *others)):
+                self.choices.setdefault(newer, {}).setdefault(project, choice)
+
+    def _disinherit(self, file: str) -> None:
+        """Take back the releases that a file had only as a newer version."""
+        inherited = self.choices.get(file, {})
+        self.choices[file] = {project: choice.replace(is_released=False) for project, choice in inherited.items()}
+
+    def _change_release(self, event: ReleaseChanged, version: int) -> None:
+        """Store a person's choices for a source. A guest's release adds a room, and taking back covers all copies."""
+        choices = self.choices.setdefault(event.source, {})
+        for project, is_released in event.projects.items():
+            choice = ReleaseChoice(version=version, is_released=is_released)
+            if not is_released:
+                for file in event.copies:
+                    self.choices.setdefault(file, {})[project] = choice
+            elif event.room:
+                earlier_rooms = choices[project].rooms if project in choices else ()
+                choice = choice.replace(rooms={event.room, *earlier_rooms})
+            choices[project] = choice

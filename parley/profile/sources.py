@@ -1,0 +1,18 @@
+"""The IDs of a person's sources: each upload, each connection, and all that they told their twin."""
+
+from hashlib import sha256
+
+from parley.identity import derive_id
+
+TOLD = "told"
+"""The source of everything that comes from no file."""
+
+
+def identify_connection(connection: str) -> str:
+    """Return the source ID of a connection, given as `kind/name`. It is a hash, because it outlasts an erasure."""
+    return sha256(connection.encode()).hexdigest()[:32]
+
+
+def identify_source(transaction_id: str, connection: str | None = None) -> str:
+    """Return the source ID of an import: that of the `connection` that fetched it, or else its upload's ID."""
+    return identify_connection(connection) if connection else derive_id("upload", transaction_id).hex
