@@ -14,6 +14,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
+from ingestion.steps.neighbours import cover_neighbours
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
@@ -50,6 +51,9 @@ async def _run_import(stores: IngestionStores, job: FileJob) -> None:
     await writer.share_known_items()
     await writer.append_facts()
     await writer.link_to_other_versions()
+
+    if plan.is_new_document or job.attempts > 1:  # Otherwise two files could queue each other for ever.
+        await cover_neighbours(stores, file)
 
     await progress.finish()
 

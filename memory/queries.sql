@@ -695,6 +695,12 @@ WHERE upload = %(upload)s AND place = %(place)s;
 UPDATE upload_file SET state = 'queued', code = %(code)s, reason = %(reason)s
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
 
+-- A job that is running cannot finish a queued file, so the next one starts over.
+-- name: read_again
+UPDATE upload_file f SET state = 'queued', version = NULL, attempts = 0 FROM upload u
+WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s) AND f.state <> 'failed'
+RETURNING f.upload, f.place;
+
 -- name: file_read
 UPDATE upload_file SET version = %(version)s, code = NULL, reason = NULL
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
@@ -875,6 +881,15 @@ WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.stream = %(stream)s AND item_of(e.payload) = ANY(%(items)s::text[])
+ORDER BY e.version;
+
+-- name: messages_around
+SELECT DISTINCT ON (e.version) e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM unnest(%(times)s::timestamptz[]) AS given, LATERAL (
+    SELECT * FROM event
+    WHERE stream = %(stream)s AND kind = 'item_imported'
+      AND occurred_at BETWEEN given - interval '1 day' AND given + interval '1 day' OFFSET 0) e
+WHERE e.payload ->> 'thread' = ANY(%(threads)s::text[])
 ORDER BY e.version;
 
 -- name: events_of_kinds

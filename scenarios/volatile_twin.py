@@ -10,12 +10,15 @@ import numpy as np
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
+from actors.profile.corrections import build_correction
 from actors.profile.memories import as_stored
 from actors.profile.rereading import hide_successors
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
+from ingestion.events.secrecy import find_covered, list_stored_messages
 from ingestion.events.stored_texts import rebuild_texts
+from ingestion.events.versions import get_item_id
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
@@ -23,8 +26,9 @@ from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, ItemImported
+from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, twin_address
-from parley.journal import NewEvent, StoredEvent, select
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
 from parley.profile.extraction import Author, Caution, ExtractedStatement
@@ -185,7 +189,21 @@ class VolatileTwin:
             stated += [text.build_event(statement, uploads[text.sha256]) for statement in statements]
 
         await self.append([*map(claims.blank_event, new_events), *stated, *claims.build_silencing_events()])
+        await self._hide_secrets()
         return extraction.cautions
+
+    async def _hide_secrets(self) -> None:
+        """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
+        events = await self.journal.read_all(twin_address(self.person.uid))
+        covered = find_covered(list_stored_messages(events))
+        covered |= {item.revision.item for item in select_events(events, ItemImported) if item.confidential}
+
+        fold = self.twin.memory.fold
+        exposed = {entry.id for entry in fold.profile.entries if not entry.confidential}
+        for stated in select(events, PreferenceStated):
+            id = str(stated.id)
+            if id in exposed and get_item_id(stated.event) in covered:
+                await self.append(build_correction(fold, [id], "private", f"confided:{id}", self.clock.now()))
 
     async def build_message(self, text: str, session: str, at: datetime) -> NewEvent[MessageSent]:
         """Build the event for the person's next message in a chat session."""

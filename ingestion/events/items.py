@@ -6,16 +6,17 @@ IDs and keys depend only on the source and content, never on the order of import
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from functools import cache, cached_property
+from functools import cached_property
 
-from ingestion.events.authorship import DocumentAuthorship, build_item_id, normalize_name
+from ingestion.events import secrecy
+from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Provenance, Wordpieces, attribute_passages, find_provenance, split_passages
 from ingestion.events.facts import build_fact_versions
-from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first
+from ingestion.events.replies import EarlierMessage, add_context, link_replies
 from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_event, build_preference_event, shorten_key
 from ingestion.events.versions import ItemVersion, hash_parts, list_item_ids
-from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_request
+from ingestion.extraction.privacy import find_private_spans
 from ingestion.parsers.base import Item, ParsedDocument
 from parley.events.imports import NEVER, ItemImported, ReplyLinks, Revision
 from parley.journal import NewEvent, StoredEvent, select_events
@@ -37,8 +38,8 @@ class DocumentItems:
         self.authorship = DocumentAuthorship(document, upload)
         self._stored_as_own: set[str] = set()
         self._stored_as_context: set[str] = set()
-        self._requests_secrecy = cache(opens_with_secrecy_request)
-        self._neighbours = self._index_neighbours()
+        self._conversation = secrecy.list_messages(document.items)
+        self._confidential = secrecy.find_covered(self._conversation)
         self._links = link_replies(document.items, build_item_id)
         self._messages = {
             build_item_id(item): EarlierMessage(item.author, item.text, self.is_own(item)) for item in document.items
@@ -62,13 +63,25 @@ class DocumentItems:
     def note_stored(self, stored: Sequence[StoredEvent]) -> None:
         """Remember which items the journal holds as the uploader's own and which as other people's.
 
-        An answer or a new alias may have changed that since, which affects how a new revision ranks.
+        An answer or a new alias may have changed that since, which affects how a new revision ranks. A confidential
+        item stays so, even if it was edited or this copy lacks the request.
         """
         for item in select_events(stored, ItemImported):
+            if item.confidential:
+                self._confidential.add(item.revision.item)
             if item.own:
                 self._stored_as_own.add(item.revision.item)
             else:
                 self._stored_as_context.add(item.revision.item)
+
+    def note_neighbours(self, neighbours: Sequence[StoredEvent]) -> None:
+        """Let the requests for secrecy among these journaled messages cover the document's items."""
+        self._confidential |= self.find_covered(neighbours)
+
+    def find_covered(self, neighbours: Sequence[StoredEvent]) -> set[str]:
+        """Return the IDs of all that requests for secrecy cover, in the document and in these journaled messages."""
+        others = [message for message in secrecy.list_stored_messages(neighbours) if message.id not in self._messages]
+        return secrecy.find_covered([*others, *self._conversation])
 
     def identify(self, item: Item) -> tuple[str, str]:
         """Return the item's ID and content hash."""
@@ -77,7 +90,7 @@ class DocumentItems:
 
     def _list_amendments(self, item: Item, name: str) -> list[str]:
         """List what makes a new revision of the same text: a request for secrecy, or that it proved to be their own."""
-        amendments = ["confidential"] if self._is_confidential(item) else []
+        amendments = ["confidential"] if name in self._confidential else []
         if name in self._stored_as_context and self.is_own(item):
             amendments.append("own")
         return amendments
@@ -90,7 +103,7 @@ class DocumentItems:
         A `deferred` item is left to be read later, and `is_bulk` marks one of a large import.
         """
         upload = self._upload
-        confidential = self._is_confidential(item)
+        confidential = build_item_id(item) in self._confidential
         if item.is_direct:
             upload = upload.replace(project=None)
 
@@ -151,33 +164,6 @@ class DocumentItems:
         """The number of authors in each thread, apart from the uploader."""
         others = {(item.thread, item.author) for item in self._document.items if not self.is_own(item)}
         return Counter(thread for thread, author in others if author)
-
-    def _index_neighbours(self) -> dict[int, tuple[Sequence[Item], int]]:
-        """Map each item's start to its author's items in that thread and its index among them."""
-        messages: dict[tuple[str, bool, str], list[Item]] = {}
-        for item in self._document.items:
-            own = self.is_own(item)
-            author = "" if own else normalize_name(item.author)
-            messages.setdefault((item.thread, own, author), []).append(item)
-
-        ordered = (order_oldest_first(items) for items in messages.values())
-        return {item.start: (items, index) for items in ordered for index, item in enumerate(items)}
-
-    def _is_confidential(self, item: Item) -> bool:
-        """Return whether an item's author asks for secrecy in their next message, or in all their earlier ones.
-
-        Only the same thread counts, and such a request is not itself confidential.
-        """
-        messages, index = self._neighbours[item.start]
-        if self._requests_secrecy(item.text):
-            return False
-        if index + 1 < len(messages) and self._requests_secrecy(messages[index + 1].text):
-            return True
-
-        first = index
-        while first and self._requests_secrecy(messages[first - 1].text):
-            first -= 1
-        return first == 0 and index > 0
 
     def _get_time(self, item: Item) -> datetime:
         """Return when an item was written, or else the date of its document."""

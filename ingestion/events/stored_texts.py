@@ -68,6 +68,8 @@ class StoredText:
         """Build the journal event for a statement from `list_statements`. That of a calendar note has no project."""
         assert statement.span is not None
         place = f"{self.sha256}:{statement.origin}:{statement.span.start}"
+        if isinstance(self.stored.event, ItemImported) and self.stored.event.confidential:
+            place += ":confidential"  # The same file may have had an open version, whose statements were retracted.
         upload = upload.replace(project=None) if self.is_calendar_note else upload
         return build_preference_event(upload, statement, statement.span, place, self.revision)
 

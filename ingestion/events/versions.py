@@ -119,7 +119,9 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
     cause = hash_parts(revision.digest, *times)
     file = get_file_hash(first.event)
     replaces_other_file = any(get_file_hash(old.event) != file for old in stored if str(old.id) in active)
-    event = Retracted(item=revision.item, ids=tuple(active), sha256=file if replaces_other_file else None)
+    is_confided = isinstance(first.event, ItemImported) and first.event.confidential
+    replacer = file if replaces_other_file or is_confided else None  # With one, projects lose their copies too.
+    event = Retracted(item=revision.item, ids=tuple(active), sha256=replacer)
     key = f"retracted:{hash_parts(revision.item)}:{cause}"
     return [NewEvent(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *events]
 

@@ -77,6 +77,11 @@ def requests_secrecy(text: str) -> bool:
     return _requests_secrecy(_normalize(text))
 
 
+def contains_secrecy_request(message: str) -> bool:
+    """Check whether any sentence of a message asks to keep something private."""
+    return any(requests_secrecy(message[start:end]) for start, end in split_sentences(message, 0, len(message)))
+
+
 def opens_with_secrecy_request(message: str) -> bool:
     """Check whether a message starts with a request that refers to the previous message.
 

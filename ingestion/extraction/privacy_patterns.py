@@ -19,11 +19,24 @@ _ONLY_YOU = (
     r"\b(?:you(?:'re| are) the (?:only|first) (?:one|person) (?:(?:who|that) knows|to know|i(?:'ve| have) told)|only \w+ knows,? and (?:now )?you|"
     r"du bist d(?:er|ie) einzige,? d(?:er|ie) (?:es|das|davon) weiß)(?=(?: this| it| so far| yet)?\s*(?:$|[.,;:!)]))"
 )
+_THIS = r"(?:(?:all|any)(?: of)? )?(?:this|that|it)"
+_OTHERS = r"(?:any ?(?:one|body)|every(?:one|body)|people|them|him|her|(?:the|my) \w+)(?: else| at \w+)?"
+_DO_NOT_TELL = (
+    r"\b(?:don'?t|never|pls no|(?<!can )(?<!could )(?<!did )(?<!does )not(?: to)?|(?:you|u) (?:didn't|won'?t|mustn't)) (?:ever |you dare |go )?"
+    rf"(?:tell|(?<=go )telling|(?:mention|repeat|share|spread|forward)(?: {_THIS}| with {_OTHERS}|(?=\W*$))|pass {_THIS} (?:on|along)|bring {_THIS} up|"
+    rf"say anything(?= to\b| yet|\W*$)|let (?:on|{_THIS} (?:get (?:out|around|back)|slip|leave)|(?:{_OTHERS}|\w+) (?:know|find out|hear)))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
+    r"\b(?:won'?t|can'?t|cannot) tell (?:any ?(?:one|body)|a soul|the others)\b|\bdidn'?t hear (?:this|that|it) from me\b"
+)
+_KEEP_IT_HERE = (
+    rf"\b(?:keep|kept) (?:(?:{_THIS}|the|my|what|everything) (?:[\w']+ ){{0,5}})?(?:to (?:yo)?ursel(?:f|ves)|to ourselves|under (?:wraps|your hat)|on the (?:down[ -]?low|dl))\b|\bkeep (?:a secret|quiet about)\b|"
+    rf"\b(?:keep|kept) (?:{_THIS}|what i(?:'ve| have)? (?:just )?(?:said|told you|wrote))(?: one| bit| part| info)? (?:please )?(?:between|(?:a )?secret|private|quiet|confidential|hush|from {_OTHERS})|"
+    r"\b(?:this|that|it) (?:stays|(?:must|has to|should) stay|(?:doesn'?t|does not|can'?t|must not) leave) (?:here|(?:in )?(?:this|the) (?:chat|room|group|call))\b|"
+    r"\b(?:this|that|it) (?:goes no|(?:must not|mustn't|can'?t) go any) further\b|\b(?:our (?:little )?secret|(?:this is|that'?s|that is|that was) (?:private|not public))(?=(?: yet| btw| though| ok)?\s*(?:$|[^\w\s]))"
+)
+_WANTS_IT_UNKNOWN = rf"\b(?:don'?t|do not) want (?:{_OTHERS}|\w+) (?:to know|knowing|to find out|finding out)\b|\brather (?:no ?(?:one|body)(?: else)? knew|(?:{_OTHERS}|\w+) (?:didn'?t|did not) know)\b"
 SECRECY_REQUEST = _compile_keywords(
-    rf"{_MUST_NOT_LEARN}|"
-    r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
-    r"\b(?:strictly |just |only |stays? )?between (?:us|you and me|you and i|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
-    r"\bkeep (?:this|it|that|what i(?:'ve| have)? (?:just )?(?:said|told you|wrote))(?: one| bit| part| info)? (?:please )?(?:to yourself|to yourselves|between|secret|private|quiet|confidential|under wraps|off the record)|"
+    rf"{_MUST_NOT_LEARN}|{_DO_NOT_TELL}|{_KEEP_IT_HERE}|{_WANTS_IT_UNKNOWN}|"
+    r"\b(?:strictly|just|only|stays?) between us\b|\bbetween (?:us|(?:you|u) (?:and|&) (?:me|i)|me (?:and|&) (?:you|u)|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
     r"\b(?:is|it is|it's|this is|that's|stays|remains|treat this as) (?:a |an |my |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
     r"\btell no[ -]?(?:one|body)\b|\b(?:not|don't (?:say|breathe)) a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"

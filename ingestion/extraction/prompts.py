@@ -58,7 +58,7 @@ and facts are, even in a diary.
   "mediator": a limit or wish that decisions should honour, but that they keep to themselves. Every hard limit is \
 this. So is a wish about the group whose owner nobody must guess.
   "self": the cause of such a limit or wish, other matters of health or money, what they think of a person, and \
-whatever they ask to keep secret.
+whatever they ask to keep secret, be it in an earlier or a later message.
 - wording: for "group" and "mediator", the statement as that audience gets it: in the first person, standing alone, \
 with its figures, dates, occasion, conditions and strength of feeling, and in fresh words, not the text's. \
 For "group", keep every reason that they would give openly. For "mediator", give the limit or wish without its cause \

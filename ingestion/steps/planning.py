@@ -8,6 +8,7 @@ from ingestion.events.authorship import build_item_id
 from ingestion.events.statements import collect_sources
 from ingestion.events.versions import find_settled
 from ingestion.parsers.base import Item
+from ingestion.steps.neighbours import load_neighbours
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.repetition import find_repetition
@@ -54,6 +55,7 @@ class ImportPlan:
 
 async def plan_import(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> ImportPlan:
     """Find what the journal lacks of a file. The items that it holds already are tracked in `progress`."""
+    file.items.note_neighbours(await load_neighbours(stores, file))
     known_items, new_items, earlier_files = await _split_known_and_new(stores, file, progress)
     item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
 

@@ -21,7 +21,8 @@ from parley.identity import new_transaction
 from parley.journal import NewEvent, StoredEvent, select_events
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text()) | {
-    "events_by_id": SQL["events_by_id"]
+    "events_by_id": SQL["events_by_id"],
+    "read_again": SQL["read_again"],
 }
 
 

@@ -259,12 +259,6 @@ JOIN upload_file target ON target.source = later.source AND target.upload = ANY(
 WHERE u.person = %(person)s AND later.sha256 <> ALL(%(files)s) AND later.number > target.number
   AND later.source NOT IN ('', 'document');
 
--- A job that is running cannot finish a queued file, so the next one starts over.
--- name: read_again
-UPDATE upload_file f SET state = 'queued', version = NULL, attempts = 0 FROM upload u
-WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s) AND f.state <> 'failed'
-RETURNING f.upload, f.place;
-
 -- name: drop_files
 WITH target AS (DELETE FROM upload_file WHERE upload = ANY(%(uploads)s) RETURNING upload, place::text),
 letters AS (DELETE FROM dead_letter WHERE (args ->> 'upload', args ->> 'place') IN (SELECT * FROM target))

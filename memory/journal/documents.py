@@ -1,6 +1,6 @@
 """Stores uploads, tracks each file from queued to ingested or dead-lettered, and keeps dead letters."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -154,6 +154,15 @@ class DocumentStore:
             reason: The error message.
         """
         return await self._update_file("return_file", file, code=code, reason=_sanitise_reason(reason))
+
+    async def import_again(self, person: str, files: Collection[str]) -> None:
+        """Queue a person's files with these SHA-256 hashes for another import, except those that have failed."""
+
+        async def work(connection: Connection) -> None:
+            rows = await connection.execute(SQL["read_again"], {"person": person, "files": list(files)})
+            await enqueue(connection, [parse_row(FileKey, row).job for row in await rows.fetchall()])
+
+        await self._postgres.run(work)
 
     async def mark_read(self, file: FileKey, version: int) -> bool:
         """Record that a file's events are journalled up to `version`, and have its owner's queue read.

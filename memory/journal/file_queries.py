@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Collection, Iterable
+from datetime import datetime
 from typing import Literal
 
 from memory.journal.events import EventQuery
@@ -79,6 +80,10 @@ class FileQueries:
     async def read_items(self, items: Collection[str]) -> list[StoredEvent]:
         """Return the events of all versions of the items with these IDs."""
         return await self._query("events_of_items", stream=self._stream, items=list(items)) if items else []
+
+    async def read_messages_around(self, threads: Collection[str], times: Collection[datetime]) -> list[StoredEvent]:
+        """Return all versions of the imported messages in these conversations, within a day of any of the times."""
+        return await self._query("messages_around", stream=self._stream, threads=list(threads), times=list(times))
 
     async def list_calendars(self) -> set[str]:
         """Return the hashes of the calendar files that are current, or from which statements were extracted."""

@@ -147,7 +147,7 @@ class ItemImported(_TextImported):
         thread: The title of its conversation.
         listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
-        confidential: Its author asked for secrecy in a message next to it.
+        confidential: A request for secrecy in its conversation covers it.
         is_bulk: It is one of very many, on which fewer LLM tokens are spent.
     """
 

@@ -186,7 +186,8 @@ def test_confidential_message_is_hidden_from_guests(client: ApiClient) -> None:
     client.create_project("rosa-and-sven", uid, guest)
     messages = [
         ExportedMessage(1, "Rosa", "I love rowing at the lake."),
-        ExportedMessage(2, "Rosa", "Please don't tell anyone, but I like stamps."),
+        ExportedMessage(1000, "Rosa", "Guess what."),
+        ExportedMessage(1001, "Rosa", "Please don't tell anyone, but I like stamps."),
     ]
     client.upload(uid, {"result.json": make_telegram_export(messages)}, project="rosa-and-sven")
     assert "stamps" in client.ask(uid, "Do you like stamps?")["answer"]

@@ -6,14 +6,21 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import NewFile
 from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
-from parley.events.project import PassageShared
+from parley.events.project import PassageShared, PassagesReplaced
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import new_transaction, person_group, project_address
+from parley.journal import select, select_events
 from parley.people import Person as Registered
-from tests.integration.imports import events, load_knowledge, message, telegram
+from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.imports import drain, events, load_knowledge, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+HOUR = 3600  # The ID of a test message is also its time in seconds.
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -127,7 +134,8 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     await harness.activate(uid)
     await harness.project("garden", uid)
     secret = "Between us: I can't stand the neighbours. Please don't tell anyone."
-    chat = telegram(message(1, "Tara", "I love tulips."), message(2, "Tara", secret), message(3, "Ben", "Roses!"))
+    confession = [message(HOUR, "Tara", "Guess what."), message(HOUR + 1, "Tara", secret)]
+    chat = telegram(message(1, "Tara", "I love tulips."), message(2, "Ben", "Roses!"), *confession)
     await harness.upload(uid, "r.json", chat, project="garden")
     note = b"I like oaks.\n\nPlease don't tell anyone, but I hate gardening.\n\nI like birches.\n"
     await harness.upload(uid, "note.md", note, project="garden")
@@ -151,8 +159,8 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     await harness.project("band", uid)
     secret = "I'm going to leave the band in June. I hate karaoke."
     secrecy_request = "Please don't tell anyone."
-    lines = ["I love fado.", secret, secrecy_request, "See you on Monday."]
-    chat = telegram(*(message(n, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
+    lines = ["I love fado.", secret, secrecy_request, "I mean it.", "See you on Monday."]
+    chat = telegram(*(message(n * HOUR, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
     await harness.upload(uid, "band.json", chat, project="band")
     shared = await harness.adapters.journal.read(project_address("band"))
     texts = {record.event.text for record in shared if isinstance(record.event, PassageShared)}
@@ -163,15 +171,61 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     } == {True}
 
 
+@pytest.mark.parametrize("order", ["012", "210", "021"])
+async def test_secrecy_request_reaches_the_other_files_of_its_chat(harness: TwinHarness, order: str) -> None:
+    uid = await harness.person(f"synced{order}")
+    twin = await harness.activate(uid)
+    await harness.project(uid, uid)
+    name = uid.title()
+    syncs = {
+        "0": telegram(message(1, name, "I love fado."), message(HOUR, name, "I hate karaoke.")),
+        "1": telegram(message(2 * HOUR, name, "oh and keep that to yourself")),
+        "2": telegram(message(3 * HOUR, name, "I love bingo.")),
+    }
+
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
+    files = [NewFile(name="club.json", media_type="application/json", data=syncs[number]) for number in order]
+    keys = [await receive(harness, uid, file, project=uid) for file in files]
+    for key in keys * 2:  # The second time, only those run that were queued again.
+        await pipeline.import_file(key)
+
+    await harness.project_everything()
+    confidential = {entry.quote: entry.confidential for entry in (await twin.memory.profile()).current}
+    assert confidential == {"I love fado.": False, "I hate karaoke.": True, "I love bingo.": True}
+
+    shared = await harness.adapters.journal.read(project_address(uid))
+    withdrawn = {id for event in select_events(shared, PassagesReplaced) for id in event.ids}
+    texts = [passage.event.text for passage in select(shared, PassageShared) if str(passage.id) not in withdrawn]
+    assert texts == ["I love fado."]
+
+
+async def test_limit_that_an_llm_has_read_outlasts_a_later_secrecy_request(harness: TwinHarness) -> None:
+    uid = await harness.person("zita")
+    twin = await harness.activate(uid)
+    secret = "Prawns put me in hospital."
+    found = [claim("allergy", secret, "prawns")]
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+
+    syncs = [telegram(message(1, "Zita", secret)), telegram(message(2, "Zita", "Don't tell the others."))]
+    files = [NewFile(name="club.json", media_type="application/json", data=data) for data in syncs]
+    first, second = [await receive(harness, uid, file) for file in files]
+    for key, answer in ((first, found), (second, []), (first, found)):
+        await pipeline.import_file(key)
+        await drain(harness, uid, ScriptedExtraction(answer))
+
+    [limit] = (await twin.memory.profile()).limits
+    assert limit.confidential
+
+
 async def test_later_export_does_not_make_private_message_public(
     harness: TwinHarness,
 ) -> None:
     uid = await harness.person("yara")
     await harness.activate(uid)
     await harness.project("choir", uid)
-    messages = [message(1, "Yara", "I love fado."), message(2, "Yara", "I'm going to leave the choir in June.")]
+    messages = [message(1, "Yara", "I love fado."), message(HOUR, "Yara", "I'm going to leave the choir in June.")]
     await harness.upload(
-        uid, "all.json", telegram(*messages, message(3, "Yara", "Please don't tell anyone."), name="C")
+        uid, "all.json", telegram(*messages, message(HOUR + 1, "Yara", "Please don't tell anyone."), name="C")
     )
     await harness.upload(uid, "some.json", telegram(*messages, name="C"), project="choir")
     shared = await harness.adapters.journal.read(project_address("choir"))

@@ -1,5 +1,6 @@
 """Secrecy requests cover adjacent text, across messages and chunks."""
 
+from collections.abc import Sequence
 from datetime import timedelta
 
 import pytest
@@ -30,11 +31,12 @@ def make_upload(later: int = 0) -> UploadContext:
     return UploadContext(person=ANA, sha256="ab" * 32, name="chat.txt", size=1, uploaded_at=uploaded, project="band")
 
 
-def chat(*lines: Line, newest_first: bool = False) -> ParsedDocument:
-    """Build a parsed chat from (author, words) or (author, words, thread), a minute apart."""
+def chat(*lines: Line, newest_first: bool = False, minutes: Sequence[int] = ()) -> ParsedDocument:
+    """Build a parsed chat from (author, words) or (author, words, thread), at these `minutes` or an hour apart."""
     text = ""
     items = list[Item]()
-    for minute, (author, words, *thread) in enumerate(lines):
+    for number, (author, words, *thread) in enumerate(lines):
+        minute = minutes[number] if minutes else 60 * number
         start = len(text.encode())
         at = NOW - timedelta(days=9) + timedelta(minutes=-minute if newest_first else minute)
         end = start + len(words.encode())
@@ -54,17 +56,44 @@ def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
     ]
 
 
-def list_shared_texts(*lines: Line, newest_first: bool = False) -> list[str]:
+def list_shared_texts(*lines: Line, newest_first: bool = False, minutes: Sequence[int] = ()) -> list[str]:
     """Return the texts that project members see."""
-    events = [new for version in versions(chat(*lines, newest_first=newest_first)) for new in version.events]
+    return share(chat(*lines, newest_first=newest_first, minutes=minutes))
+
+
+def share(document: ParsedDocument) -> list[str]:
+    events = [new for version in versions(document) for new in version.events]
     return [shared.event.text for shared in build_shared_events("band", "ana", events)]
 
 
-def test_secrecy_request_covers_previous_message() -> None:
-    assert list_shared_texts(("Ana", "Hi all."), ("Ana", SECRET), ("Ana", SECRECY_REQUEST), ("Ana", "See you.")) == [
-        "Hi all.",
-        "See you.",
-    ]
+CONFESSION = (
+    ("Ana", "Hi."),
+    ("Ben", "What's new?"),
+    ("Ana", SECRET),
+    ("Ana", "I hate touring."),
+    ("Ben", "You're leaving?"),
+    ("Ana", SECRECY_REQUEST),
+    ("Ben", "Sure."),
+    ("Ana", "I have a new band."),
+    ("Ana", "We play fado."),
+    ("Ben", "Fado!"),
+    ("Ana", "Bye."),
+)
+
+
+def test_request_covers_five_minutes_around_its_authors_previous_and_next_message() -> None:
+    minutes = (0, 1, 5, 6, 7, 100, 101, 200, 201, 205, 206)
+    assert list_shared_texts(*CONFESSION, minutes=minutes) == ["Hi.", "Bye."]
+
+
+def test_request_covers_whole_turns_of_a_transcript_without_times() -> None:
+    document = chat(*CONFESSION)
+    undated = document.replace(items=[item.replace(at=None) for item in document.items])
+    assert share(undated) == ["Hi.", "Bye."]
+
+
+def test_friends_request_covers_the_answer() -> None:
+    assert list_shared_texts(("Ben", "Between us, will you stay?"), ("Ana", SECRET), minutes=(0, 1)) == []
 
 
 @pytest.mark.parametrize(
@@ -75,6 +104,20 @@ def test_secrecy_request_covers_previous_message() -> None:
         "Bitte nicht weitersagen!",
         f"{SECRECY_REQUEST} I mean it.",
         "Don't tell anyone: it's secret. :)",
+        "haha anyway, don\u2019t tell the others, they would never let me live it down",
+        "Ok, Friday. And keep that to yourself",
+        "that's just between us two",
+        "can you keep a secret?",
+        "I'd appreciate it if you kept the band thing to yourself",
+        "promise not to tell Cara",
+        "you can't tell anyone",
+        "pls dont say anything to Cara",
+        "don't let the others know",
+        "I don't want anyone at work to know",
+        "I'd rather you didn't mention it",
+        "this stays in this chat",
+        "that's private btw",
+        "please don't share",
     ],
 )
 def test_secrecy_request_wordings(secrecy_request: str) -> None:
@@ -82,10 +125,17 @@ def test_secrecy_request_wordings(secrecy_request: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "message", ["Between us: I hate karaoke.", "I told nobody. Well, Ben.", f"Ok, Friday. {SECRECY_REQUEST}"]
+    "message",
+    [
+        "I told nobody. Well, Ben.",
+        "I could not tell.",
+        "Don't tell me!",
+        "I don't want to know.",
+        "I don't share your view.",
+    ],
 )
-def test_self_contained_secret_leaves_previous_message_public(message: str) -> None:
-    assert list_shared_texts(("Ana", "I like Fridays."), ("Ana", message))[:1] == ["I like Fridays."]
+def test_other_talk_of_telling_covers_nothing(message: str) -> None:
+    assert list_shared_texts(("Ana", "I like Fridays."), ("Ana", message)) == ["I like Fridays.", message]
 
 
 def test_request_applies_to_same_author_and_thread() -> None:
@@ -117,7 +167,7 @@ def test_repeated_request_covers_same_message() -> None:
 
 def test_newest_first_export_covers_earlier_message() -> None:
     lines = ("Ana", "Bye."), ("Ana", SECRECY_REQUEST), ("Ana", SECRET), ("Ana", "Hi.")
-    assert list_shared_texts(*lines, newest_first=True) == ["Bye.", "Hi."]
+    assert list_shared_texts(*lines, newest_first=True) == ["Hi."]
 
 
 def test_preference_in_confidential_message_is_private() -> None:
