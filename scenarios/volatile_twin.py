@@ -35,6 +35,7 @@ from parley.profile.extraction import Author, Caution, ExtractedStatement
 from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.volatile_workspace import VolatileWorkspace
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
@@ -141,6 +142,7 @@ class VolatileTwin:
             model=model,
             default_mode="speak_for_me",
             releases_all=True,
+            open_workspace=self._open_workspace,
         )
         self.twin = Twin(Principal(person.uid, person.name, person.aliases, person.timezone), dependencies)
 
@@ -148,6 +150,10 @@ class VolatileTwin:
         """Activate the twin, and return this object."""
         await self.twin.activate("memory")
         return self
+
+    async def _open_workspace(self) -> VolatileWorkspace:
+        """Return what the twin's chat tools work on."""
+        return VolatileWorkspace(self.twin, self.clock, self.model)
 
     def tick(self) -> datetime:
         """Return the time for the person's next words. It is after their last, even if the clock has stopped."""

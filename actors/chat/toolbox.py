@@ -101,7 +101,7 @@ class Toolbox:
         except RequestError as error:
             return [ToolResult(str(error))]
         except NoWorkspace:
-            return [ToolResult("Without a server, I have no rooms, inbox or recommendations to look up.")]
+            return [ToolResult("Without a server, I have no rooms or inbox to look up.")]
         except RetrievalError:
             return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
 

@@ -55,6 +55,23 @@ def _build_issue(request: RecommendationRequest) -> Issue:
     return type_standard_answers(ChoiceIssue(name=ISSUE_NAME, candidates=candidates), request.context)
 
 
+def add_parsed_options(request: RecommendationRequest, issue: Issue) -> RecommendationRequest:
+    """Return the request with candidates that have the times, prices and attributes of the parsed `issue`.
+
+    Their labels stay as they were given. The goal is taken too, unless the request has one.
+    """
+    given = build_candidates(request.options or ())
+    candidates = tuple(
+        plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
+        for plain, typed in zip(given, issue.candidates, strict=True)
+    )
+    return request.replace(
+        candidates=candidates,
+        goal=request.goal or issue.goal,
+        plan=issue.subject if isinstance(issue, YesNoIssue) else None,
+    )
+
+
 def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
     """Build one candidate without attributes for each distinct label."""
     distinct = dict.fromkeys(" ".join(label.split()) for label in labels)

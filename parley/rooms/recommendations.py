@@ -4,8 +4,8 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import LimitCheck
-from parley.context import ContextCheck, ContextCitation, ProjectContext
+from parley.attributes import LimitCheck, LimitStatus
+from parley.context import ContextCheck, ContextCitation, ProjectContext, describe_checks
 from parley.options import Candidate, Choice, Goal
 from parley.records import Evidence, Value
 from parley.rooms.ballots import PrivateRating
@@ -75,6 +75,20 @@ class Advice(Value):
     def is_ruled_out(self) -> bool:
         """Whether the person's limits or the project's context make it impossible."""
         return self.rating.veto is not None or any(check.status == "violated" for check in self.context)
+
+    @property
+    def status(self) -> LimitStatus:
+        """The worst status among the person's limits and the project's context."""
+        if self.is_ruled_out or any(check.status == "violated" for check in self.checks):
+            return "violated"
+        return "unknown" if any(check.status == "unknown" for check in self.context) else self.rating.status
+
+    @property
+    def unknowns(self) -> list[str]:
+        """What the twin could not find out, in words."""
+        questions = [check.question for check in self.checks if check.question]
+        doubts = describe_checks(check for check in self.context if check.status == "unknown")
+        return [*questions, *self.rating.unknowns, *doubts]
 
 
 class RecommendationRecord(Value):

@@ -8,6 +8,7 @@ from pydantic import ConfigDict, Field
 
 from actors.profile.disclosure import DisclosureOut
 from actors.profile_editor import ProfileEditor
+from actors.rating.advice_text import describe_certainty
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
@@ -16,15 +17,13 @@ from parley.attributes import LimitStatus
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, new_transaction, room_address, sanitize_title
 from parley.journal import StoredEvent
-from parley.options import NO_OPINION, Option
-from parley.profile.description import capitalise
+from parley.options import Option
 from parley.profile.entries import Profile
-from parley.profile.estimates import MIN_CLEAR_CONFIDENCE, Basis
+from parley.profile.estimates import Basis
 from parley.records import Evidence
-from parley.rooms.ballots import BaseRating, Rating
+from parley.rooms.ballots import Rating
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureChange, SpeakingMode
 from parley.rooms.question import RoomQuestion, format_option
-from parley.rooms.recommendations import RecommendationRecord
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
@@ -34,9 +33,6 @@ from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
 from serving.services import Services
-
-_SURE = 0.8
-_BASES = {"stated": "From what you told me", "inferred": "Inferred from what I know of you"}
 
 _MAX_CHECKED_ROOMS = 10
 _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
@@ -104,48 +100,6 @@ class Notice(Schema):
     project: ProjectId
     entry: str = Field(description="The ID of the limit.")
     text: str
-
-
-def describe_certainty(rating: BaseRating) -> str:
-    """Say, as the twin, what a score rests on and how sure it is."""
-    if rating.basis == "unknown" and rating.score == NO_OPINION:
-        return "I don't know what you think of this."
-    if rating.basis == "unknown":
-        return "Only a guess: I don't know what you think of this."
-    if rating.confidence < MIN_CLEAR_CONFIDENCE or rating.is_disputed:
-        return f"{_BASES[rating.basis]}, but I am not sure."
-    degree = "confident" if rating.confidence >= _SURE else "fairly sure"
-    return f"{_BASES[rating.basis]}, and I am {degree}."
-
-
-def summarise_advice(record: RecommendationRecord) -> str:
-    """Say in the twin's voice what it recommends or why it recommends nothing, and what information it lacks."""
-    lacking = "; ".join(record.request.suggested.lacking)
-    return f"{_state_result(record)} What I lack: {lacking}." if lacking else _state_result(record)
-
-
-def _state_result(record: RecommendationRecord) -> str:
-    """Say in the twin's voice which option it recommends and how firmly, or why it recommends none."""
-    best = record.recommended
-    if not record.advice and record.request.suggested.candidates:
-        return "Your limits, your calendar or the project rule out all my ideas. Name some options, and I'll rank them."
-    if not record.advice:
-        return "I have nothing to propose yet, but I can rank options that you name."
-    if record.needs_rating:
-        return "I don't know which you would prefer. Tell me what you choose, and I'll learn from it."
-    if best is None:
-        return "All of these are ruled out."
-
-    drops = record.request.goal == "give_up"
-    name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
-    if best.rating.unknown_limits:
-        return f"I would choose {name}, but please check first that it works for you."
-    if record.request.options and (best.rating.score <= NO_OPINION or best.rating.basis == "unknown"):
-        wish = "like to drop" if drops else "like"
-        return f"I know of nothing here that you would {wish}. {capitalise(name)} has the least against it."
-    if not best.rating.is_clear or best.rating.score <= NO_OPINION:
-        return f"My best guess is {name}."
-    return f"I recommend {name}."
 
 
 @route("GET /people/{uid}/projects/{id}/disclosure", errors=[404])

@@ -9,7 +9,15 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.brief import MemberBrief
 from actors.profile.citations import contains_words
-from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
+from actors.rating.advice_text import describe_certainty, explain_advice, summarise_advice
+from actors.rating.recommendation import (
+    ISSUE_NAME,
+    add_parsed_options,
+    build_candidates,
+    build_proposal,
+    record_choice,
+    record_scores,
+)
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.context.reader import build_context
@@ -17,11 +25,10 @@ from negotiation.goals import describe_assumption
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import LimitCheck, LimitStatus
-from parley.context import ContextCheck, ContextCitation, ContextRule, ContextSource, describe_checks
+from parley.context import ContextCheck, ContextCitation, ContextRule, ContextSource
 from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
 from parley.issues import Issue
-from parley.issues.yes_no import YesNoIssue
 from parley.options import NO_OPINION, Goal
 from parley.people import Person
 from parley.profile.decisions import OwnChoice
@@ -37,7 +44,6 @@ from serving.api.choices import build_decision_events, next_event_time
 from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
 from serving.api.planning import MAX_ASKED, ask_each
-from serving.api.privacy import describe_certainty, summarise_advice
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member
 from serving.api.schema import FreeText, Schema, ShortText, Uid
@@ -167,7 +173,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
 @operation(owns_recommendation("id"))
 async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
-    uid, record = await _load_record(id, services)
+    uid, record = await load_recommendation(id, services)
     labels = [advice.label for advice in record.advice]
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
@@ -204,25 +210,13 @@ async def _save_choice(
 
 
 async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:
-    """Return the request with candidates that have the times, prices and attributes parsed from its options.
-
-    Their labels stay as they were given. The goal is parsed too, unless the request has one.
-    """
+    """Return the request with the times, prices, attributes and goal that the parser finds in its options."""
     if not (given := build_candidates(request.options or ())):
         return request
 
     labels = [candidate.label for candidate in given]
     parsed = await services.parser.parse_options(request.context, labels, request.asked_at, timezone)
-    (issue,) = parsed.issues
-    candidates = tuple(
-        plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
-        for plain, typed in zip(given, issue.candidates, strict=True)
-    )
-    return request.replace(
-        candidates=candidates,
-        goal=request.goal or issue.goal,
-        plan=issue.subject if isinstance(issue, YesNoIssue) else None,
-    )
+    return add_parsed_options(request, parsed.issues[0])
 
 
 async def _add_suggestions(
@@ -345,13 +339,6 @@ async def _present_ranking(record: RecommendationRecord, uid: str, services: Ser
 async def _present_advice(advice: Advice, uid: str, services: Services) -> Recommendation:
     """Convert the advice on one option to its API form, with its evidence and its worst limit status."""
     rating = advice.rating
-    doubts = describe_checks(check for check in advice.context if check.status == "unknown")
-    status: LimitStatus = rating.status
-    if advice.is_ruled_out or any(check.status == "violated" for check in advice.checks):
-        status = "violated"
-    elif doubts:
-        status = "unknown"
-
     ids = dict.fromkeys(rating.evidence + rating.unknown_limits)
     evidence = await load_evidence(services.adapters, uid, ids)
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
@@ -364,21 +351,15 @@ async def _present_advice(advice: Advice, uid: str, services: Services) -> Recom
     return Recommendation(
         option=advice.label,
         proposal=advice.proposal,
-        explanation=rating.explanation or _join_reasons(rating.reasons),
+        explanation=explain_advice(advice),
         certainty="From the project's context." if breaks_context else describe_certainty(rating),
         evidence=[*by_quote.values(), *map(_cite_context, cited.values())],
-        unknowns=[*(check.question for check in advice.checks if check.question), *rating.unknowns, *doubts],
-        status=status,
+        unknowns=advice.unknowns,
+        status=advice.status,
         context=list(advice.context),
         checks=list(advice.checks),
         **rating.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
     )
-
-
-def _join_reasons(reasons: Sequence[str]) -> str:
-    """Join reasons into one capitalised sentence, or return an empty text if there are none."""
-    text = "; ".join(reasons)
-    return f"{text[0].upper()}{text[1:]}." if text else ""
 
 
 def _cite_context(cited: ContextCitation) -> Evidence:
@@ -397,7 +378,7 @@ def _find_label(text: str, labels: Sequence[str]) -> str | None:
     return found[0] if len(found) == 1 else None
 
 
-async def _load_record(id: str, services: Services) -> tuple[str, RecommendationRecord]:
+async def load_recommendation(id: str, services: Services) -> tuple[str, RecommendationRecord]:
     """Return the UID of the person for whom a recommendation was made, and the stored recommendation.
 
     Raises RequestError (404) if there is none, or if their twin has forgotten anything since.

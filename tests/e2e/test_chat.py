@@ -231,6 +231,15 @@ def test_project_notes_are_visible_only_to_members(client: ApiClient, quinn: str
     assert "ten" not in client.ask(quinn, "When does the campsite close?", asker="sven")["answer"]
 
 
+def test_a_choice_in_the_chat_is_ranked_and_can_be_taken(client: ApiClient) -> None:
+    uid = client.create_person("chooser")
+    client.ask(uid, "I love Thai food.")
+
+    ranking = client.ask(uid, "Should I get pizza or Thai tonight?", session_id="dinner")
+    assert ranking["answer"].startswith("I recommend “Thai”.")
+    assert "You chose “pizza”" in client.ask(uid, "2", session_id="dinner")["answer"]
+
+
 def test_recommendations_are_ranked_with_evidence(client: ApiClient, nadia: str) -> None:
     body = {"person": nadia, "context": "Dinner on Friday", "options": ["Peanut curry", "Grilled sardines", "Chess"]}
     response = client.http.post("/recommendations/generate", json=body).raise_for_status().json()

@@ -1,4 +1,4 @@
-"""Answer offline with a command, a lookup, search results, or what the chat can do."""
+"""Answer offline with a command, a ranking, a lookup, search results, or what the chat can do."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,11 +6,13 @@ from dataclasses import replace
 from actors.chat.confirmation import PROFILE_LINK
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.offline.availability import search_calendar
+from actors.chat.offline.choices import find_options
 from actors.chat.offline.commands import match_targets, read_command
 from actors.chat.offline.decisions import AS_OF_FORM, asks_for_decision, look_up_decisions, search_with_decisions
+from actors.chat.offline.greetings import offer_help, strip_greeting
 from actors.chat.offline.lookup import ProfileLookup, has_form, simplify_question
 from actors.chat.offline.passages import SEARCH_LABEL
-from actors.chat.workspace import ListWaiting, join_results
+from actors.chat.workspace import ListWaiting, Recommend, join_results
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
 from actors.profile.sentence_types import keep_statements
@@ -18,13 +20,15 @@ from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
 from parley.chat import PageLink
 from parley.commands import Command
-from parley.ports import Embedder
+from parley.ports import Embedder, Tool
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems
 
 DONT_KNOW = "I don't know: I found nothing about that."
-_USE_THE_PAGE = "For advice, press “Recommend”. To open a room, vote or change your profile, use the page."
-ONLY_SEARCHED = f"Without an LLM I can only search. {_USE_THE_PAGE}"
+_USE_THE_PAGE = (
+    "For advice, ask “Thai or pizza?” or press “Recommend”. To open a room, vote or change your profile, use the page."
+)
+ONLY_SEARCHED = f"Without an LLM I can only search for that. {_USE_THE_PAGE}"
 ABILITIES = (
     "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "
     f"“What did we decide?” or “What is waiting?”, and only search for the rest. {_USE_THE_PAGE}"
@@ -77,12 +81,18 @@ class OfflineAnswerGenerator:
         return await search_everything(query, request, self._similarity)
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
-        """Reply to a message that is no command: with a lookup, with search results, or without text to a statement."""
-        message = request.message.strip()
+        """Reply to a message that is no command: with help, a ranking, a lookup or search results.
+
+        The reply to a mere statement has no text.
+        """
+        if text := offer_help(request):
+            return Reply(kind="profile", text=text)
+
+        message = strip_greeting(request.message)
         asked, question = _read_question(message, request.profile.name)
         is_statement = request.is_owner and bool(keep_statements(message))
 
-        reply = await self._look_up(question, request)
+        reply = await _rank_options(asked or message, request) or await self._look_up(question, request)
         if reply:
             is_statement = is_statement and bool(asked)
         elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded):
@@ -109,10 +119,8 @@ class OfflineAnswerGenerator:
 
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
         """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
-        if request.is_owner and request.tools and simplify_question(question) in _WAITING_FORMS:
-            looked_up = await request.tools.look_up(ListWaiting(), request)
-            waiting = join_results("profile", looked_up.results)
-            return Reply(kind="profile", text=waiting.text, evidence=waiting.evidence, links=waiting.links)
+        if simplify_question(question) in _WAITING_FORMS and (reply := await _run_tool(ListWaiting(), request)):
+            return reply
         if reply := await look_up_decisions(question, request, self._similarity):
             return reply
 
@@ -123,14 +131,33 @@ class OfflineAnswerGenerator:
         return reply.replace(text=text)
 
 
+async def _rank_options(question: str, request: AnswerRequest) -> Reply | None:
+    """Answer the owner's choice between named things with the twin's ranking. Return None for anything else."""
+    options = find_options(question) if len(question) <= _MAX_QUESTION_CHARS else []
+    if not options:
+        return None
+    return await _run_tool(Recommend(question=question, options=tuple(options)), request)
+
+
+async def _run_tool(tool: Tool, request: AnswerRequest) -> Reply | None:
+    """Reply with the results of one of the owner's tools. Return None if the sender may not use it."""
+    if not (request.is_owner and request.tools):
+        return None
+
+    looked_up = await request.tools.look_up(tool, request)
+    found = join_results("profile", looked_up.results)
+    return Reply(kind="profile", text=found.text, evidence=found.evidence, links=found.links, pick_list=found.pick_list)
+
+
 def needs_search(message: str, name: str) -> bool:
     """Return whether the offline reply to the owner's message may use search results, which a mere statement does not.
 
     `name` is the owner's.
     """
-    asked, question = _read_question(message.strip(), name)
+    message = strip_greeting(message)
+    asked, question = _read_question(message, name)
     is_about_log = asks_for_decision(question) or simplify_question(question).startswith(AS_OF_FORM)
-    return bool(asked) or not keep_statements(message.strip()) or is_about_log or has_form(question, "portrait")
+    return bool(asked) or not keep_statements(message) or is_about_log or has_form(question, "portrait")
 
 
 def _read_question(message: str, name: str) -> tuple[str, str]:

@@ -31,7 +31,6 @@ _CANNOT = r"(?:(?:can'?t|cannot|don'?t) i|(?:can|do|must) i not|i (?:can'?t|cann
 _WHAT = r"(?:what|which|is there (?:anything|an?))(?: (?:kinds?|sorts?) of)?(?P<topic>(?: \w+){0,2}?)"
 _MY = r"(?:what(?:'?s| is| are) my|do i have(?: any| an?)?)"
 _FORMS = {
-    "greeting": r"(?:hi|hello|hey|good (?:morning|afternoon|evening))(?: there)?",
     "thanks": r"(?:ok,? )?(?:thanks|thank (?:me|i))",
     "name": rf"{_MY} name",
     "portrait": r"(?:what do i know|tell me(?: everything)?) about (?:me|myself)|(?:describe|introduce) (?:me|myself)"
@@ -94,9 +93,6 @@ class ProfileLookup:
         profile = self.request.profile
 
         match form:
-            case "greeting":
-                whose = "your" if self.request.is_owner else f"{profile.name}'s"
-                return Reply(kind="profile", text=f"Hello! I'm {whose} twin. What would you like to know?")
             case "thanks":
                 return Reply(kind="profile", text="You're welcome.")
             case "name" if self.request.is_owner:

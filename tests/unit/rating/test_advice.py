@@ -2,8 +2,8 @@
 
 import pytest
 
+from actors.rating.advice_text import summarise_advice
 from parley.rooms.recommendations import RecommendationRequest
-from serving.api.privacy import summarise_advice
 from tests.unit.privacy.group import Group
 
 

@@ -153,3 +153,14 @@ def test_a_later_export_can_ask_for_secrecy(tmp_path: Path, is_whole_copy: bool)
 
     audiences = {(entry.quote, entry.audience) for entry in ana.profile.entries}
     assert audiences == {("I love fado.", "group"), ("I hate karaoke.", "self")}
+
+
+def test_a_choice_gets_the_twins_ranking() -> None:
+    ana = Twin("Ana", "I love ramen. I love sushi. I can't spend more than €20.")
+    answer = ana.ask("Should I get sushi (€30), pizza (€12) or ramen (€15) tonight?")
+
+    summary, _, unknown, worst = answer.text.splitlines()
+    assert summary == "I recommend “ramen (€15)”."
+    assert unknown == "pizza (€12): I don't know what you think of this."
+    assert worst.startswith("sushi (€30): ruled out.")
+    assert "I love ramen." in [evidence.quote for evidence in answer.evidence]

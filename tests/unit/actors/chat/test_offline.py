@@ -1,12 +1,15 @@
 """Offline answers: profile lookups, labelled search results, or one line of not knowing."""
 
+from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import AsyncMock
 
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
+from actors.chat.offline.choices import find_options
 from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
+from actors.chat.offline.greetings import HELP
 from actors.chat.offline.passages import SEARCH_LABEL
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -101,7 +104,7 @@ async def test_a_statement_is_not_searched() -> None:
 
 
 async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None:
-    reply = await ask("what can you do?", make_passage("I can do anything."))
+    reply = await ask("what about it?", make_passage("I can do anything."))
     assert reply.text == f"{ABILITIES}\n{COUNTS}"
     assert {"#/profile", "#/inbox"} <= {x.fragment for x in reply.links}
 
@@ -213,3 +216,50 @@ async def test_a_guest_gets_only_close_search_results(cosine: float, kinds: list
     generator = OfflineAnswerGenerator(AsyncMock(embed=AsyncMock(side_effect=embed)))
     requests = [make_request("What is the cat called?", make_passage(text), asker=asker) for asker in ("ana", "ben")]
     assert [(await generator.answer(request, discard_text)).kind for request in requests] == kinds
+
+
+@pytest.mark.parametrize(
+    "message",
+    ["hi", "hi! what can you do?", "Hello there 👋", "Hi, I'm Ana", "help", "Who are you? How does this work?"],
+)
+async def test_a_greeting_gets_help(message: str) -> None:
+    reply = await ask(message)
+    assert reply.text == HELP
+    assert not reply.is_statement
+
+
+async def test_a_greeting_does_not_hide_the_question_after_it() -> None:
+    assert (await ask("Hey, what do I like?")).text == "Loves jazz."
+
+
+async def test_a_member_is_greeted_by_somebody_elses_twin() -> None:
+    assert "I'm Ana's twin" in (await ask("What can you do?", asker="ben")).text
+
+
+@pytest.mark.parametrize(
+    ("question", "options"),
+    [
+        ("Should I get Thai or pizza tonight?", ["Thai", "pizza"]),
+        ("thai or pizza", ["thai", "pizza"]),
+        ("Dinner: pizza, sushi, or fish and chips?", ["pizza", "sushi", "fish and chips"]),
+        ("What's better for me, Python or Java?", ["Python", "Java"]),
+        ("I can't decide between Lisbon and Rome", ["Lisbon", "Rome"]),
+        ("Should I go hiking or should I do karaoke?", ["hiking", "karaoke"]),
+        ("Should I swim on Monday or run on Friday?", ["swim on Monday", "run on Friday"]),
+        ("Should I go hiking or not?", []),
+        ("Which should I drop, yoga or choir?", []),
+        ("Am I free on Tuesday or Wednesday?", []),
+        ("Does Ben like sushi or pizza?", []),
+        ("Allergic to nuts or soy", []),
+    ],
+)
+def test_only_a_choice_has_options(question: str, options: list[str]) -> None:
+    assert find_options(question) == options
+
+
+async def test_a_member_gets_no_ranking_from_somebody_elses_twin() -> None:
+    tools = AsyncMock()
+    request = replace(make_request("Omelette or salad?", profile=PROFILE, asker="ben"), tools=tools)
+    reply = await OfflineAnswerGenerator(remembering_embedder()).answer(request, discard_text)
+    assert reply.text == request.not_shared
+    assert tools.mock_calls == []
