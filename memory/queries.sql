@@ -554,6 +554,11 @@ DELETE FROM invitation WHERE project = %(id)s;
 INSERT INTO invitation (project, person, invited_by, transaction_id)
 SELECT %(id)s, person, %(by)s, %(transaction_id)s FROM unnest(%(invited)s::text[]) AS person;
 
+-- name: may_join_project
+SELECT EXISTS (SELECT FROM project_member WHERE project = %(id)s AND person = %(person)s)
+    OR EXISTS (SELECT FROM invitation WHERE project = %(id)s AND person = %(person)s)
+    OR EXISTS (SELECT FROM invitation_link WHERE id = %(link)s AND secret IS NOT NULL);
+
 -- name: drop_invitation
 DELETE FROM invitation WHERE project = %(id)s AND person = %(person)s;
 

@@ -2,6 +2,7 @@
 
 import secrets
 from datetime import datetime, timedelta
+from typing import Literal
 
 from memory.postgres import SQL, Connection, Postgres, PostgresStore, parse_row
 from parley.errors import RequestError
@@ -14,26 +15,29 @@ LINK_DAYS = 14
 
 
 class InvitationLink(Value):
-    """A link that makes a member of a project or, with `room`, a guest of that room.
+    """A link that makes a member of a project, or a guest of the rooms that its maker has put to it.
 
     Attributes:
-        person: Who created it. None for the local owner.
-        needs_approval: Somebody who may know it has been removed, so the organiser approves each further seat.
+        rooms: The IDs of the rooms to which it leads: the open ones, newest first. While none is open, it leads to the
+            latest that has closed, so that a latecomer sees the result, or else to a draft.
+        person: Who made it. None for the local owner.
+        needs_approval: Somebody who may know it was removed or declined, so the organiser approves each further seat.
     """
 
     id: str
     secret: str
     project: str
-    room: str | None
+    role: Literal["member", "guest"]
+    rooms: tuple[str, ...]
     person: str | None
     expires_at: datetime
     needs_approval: bool = False
 
 
-class LinkTarget(Value):
-    """The ID of the room to which a link leads, or None for its project."""
-
-    room: str | None
+async def put_room_to_links(connection: Connection, room: str, links: list[str]) -> None:
+    """Let the links with these IDs lead to a room too, in the caller's transaction. Their expiry stays as it is."""
+    values = {"stream": room_address(room), "links": links, "transaction_id": new_transaction()}
+    await connection.execute(SQL["put_room_to_links"], values)
 
 
 class LinkStore:
@@ -47,14 +51,25 @@ class LinkStore:
         """Create an invitation link to a project, with a random 128-bit secret.
 
         Args:
-            room: The ID of the room that the link is for, if any.
+            room: The ID of its first room, if the link is for guests.
             person: Who creates the link. None for the local owner.
         """
-        id = secrets.token_hex(8)
-        secret = secrets.token_hex(16)
-        expires_at = self._clock.now() + lifetime
-        link = InvitationLink(id=id, secret=secret, project=project, room=room, person=person, expires_at=expires_at)
-        await self._postgres.execute("put_invitation_link", **link.model_dump())
+        link = InvitationLink(
+            id=secrets.token_hex(8),
+            secret=secrets.token_hex(16),
+            project=project,
+            role="guest" if room else "member",
+            rooms=(room,) if room else (),
+            person=person,
+            expires_at=self._clock.now() + lifetime,
+        )
+
+        async def work(connection: Connection) -> None:
+            await connection.execute(SQL["put_invitation_link"], dict(link, transaction_id=new_transaction()))
+            if room:
+                await put_room_to_links(connection, room, [link.id])
+
+        await self._postgres.run(work)
         return link
 
     async def get(self, secret: str) -> InvitationLink:
@@ -70,35 +85,31 @@ class LinkStore:
             InvitationLink, "invitation_links", secret=None, project=project, now=self._clock.now()
         )
 
-    async def find_target(self, project: str, id: str) -> LinkTarget | None:
-        """Return where a link leads or led, or None if the project has neither it nor anybody who came through it."""
-        return await self._postgres.fetch_record(LinkTarget, "link_target", project=project, id=id)
+    async def list_for_room(self, room: str) -> dict[str, str | None]:
+        """Return who made each working link to which a room was put, by the link's ID."""
+        rows = await self._postgres.fetch_all("makers_of_room_links", stream=room_address(room), now=self._clock.now())
+        return dict(rows)
+
+    async def list_for_guests(self, project: str) -> dict[str, str | None]:
+        """Return who made each of a project's links for guests, even an expired or revoked one, by the link's ID."""
+        return dict(await self._postgres.fetch_all("makers_of_guest_links", project=project))
+
+    async def admits_freely(self, id: str) -> bool:
+        """Return whether a link has not been revoked, and needs no approval."""
+        return bool(await self._postgres.fetch_value("link_admits_freely", id=id))
 
     async def list_arrivals(self, project: str, id: str) -> list[tuple[str, str | None]]:
         """List who came through a link, even a revoked one: their UID, and their room's ID or None for a member."""
         rows = await self._postgres.fetch_all("link_arrivals", project=project, id=id)
         return [(person, room) for person, room in rows]
 
-    async def list_shared(self, room: str) -> list[str]:
-        """List the IDs of a room's links and of those by which its people came, wherever they lead now."""
-        return [id for (id,) in await self._postgres.fetch_all("shared_links", stream=room_address(room))]
-
-    async def move(self, room: str, to: str) -> None:
-        """Redirect a room's links, and those by which its people came, to the room with the ID `to`.
-
-        All of them, also expired ones, then work for at least `LINK_DAYS`.
-        """
-        ids = await self.list_shared(room)
-        until = self._clock.now() + timedelta(days=LINK_DAYS)
-        await self._postgres.execute("move_invitation_links", ids=ids, to=room_address(to), until=until)
-
     async def restrict(self, project: str) -> None:
         """Revoke all links to a project, and make those to its rooms need approval."""
         await self._postgres.execute("restrict_invitation_links", project=project)
 
     async def revoke(self, project: str, id: str) -> None:
-        """Delete a link. Who has joined stays."""
-        await self._postgres.execute("drop_invitation_link", project=project, id=id)
+        """End a link for good. Who has joined stays."""
+        await self._postgres.execute("revoke_invitation_link", project=project, id=id)
 
     async def drop_seats(self, project: str, id: str) -> None:
         """Delete the seat requests made through a link, and end its guests' access, even to a cancelled room."""
@@ -157,5 +168,12 @@ class SeatStore(PostgresStore):
         return await self._postgres.fetch_records(SeatRequest, "seat_requests", stream=room_address(room), person=None)
 
     async def decline_request(self, room: str, person: str) -> None:
-        """Decline a person's request, if there is one, and delete its vote."""
+        """Decline a person's request, if there is one, and delete its vote. Its link then needs approval."""
         await self._postgres.execute("decline_seat_request", stream=room_address(room), person=person)
+
+    async def drop_guest(self, room: str, person: str, *, is_removed: bool) -> None:
+        """End a guest's access to a cancelled room. If the guest `is_removed`, the room's links then need approval.
+
+        In any other room their departure is an event, and the trigger `track_seats` does this.
+        """
+        await self._postgres.execute("drop_link_seat", stream=room_address(room), person=person, is_removed=is_removed)

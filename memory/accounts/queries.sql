@@ -21,8 +21,8 @@ ON CONFLICT DO NOTHING;
 UPDATE browser_session SET addresses = addresses || mark_of(lower(%(address)s::text)) WHERE id = %(session)s;
 
 -- name: add_person
-INSERT INTO person (uid, name, timezone, invitation, invited_to_project, invited_to_stream, invited_by, transaction_id)
-SELECT %(uid)s, %(name)s, %(timezone)s, id, l.project, l.stream, l.person, %(transaction_id)s
+INSERT INTO person (uid, name, timezone, invitation, invited_to_project, invited_by, transaction_id)
+SELECT %(uid)s, %(name)s, %(timezone)s, id, l.project, l.person, %(transaction_id)s
 FROM (VALUES (%(invitation)s::text)) AS followed (id) LEFT JOIN invitation_link l USING (id)
 ON CONFLICT (uid) DO UPDATE SET name = person.name WHERE person.transaction_id = excluded.transaction_id;
 
@@ -120,46 +120,49 @@ WHERE invited_to_project = %(project)s AND (invitation = %(link)s OR invited_by 
 ORDER BY uid;
 
 -- name: put_invitation_link
-INSERT INTO invitation_link (id, secret, project, stream, person, expires_at, transaction_id)
-VALUES (%(id)s, %(secret)s, %(project)s, 'room/' || %(room)s, %(person)s, %(expires_at)s, %(transaction_id)s)
+INSERT INTO invitation_link (id, secret, project, role, person, expires_at, transaction_id)
+VALUES (%(id)s, %(secret)s, %(project)s, %(role)s, %(person)s, %(expires_at)s, %(transaction_id)s)
 ON CONFLICT DO NOTHING;
 
--- A link is deleted when its creator leaves. One of the local owner works while the project has members.
+-- name: put_room_to_links
+INSERT INTO link_room (link, stream, transaction_id)
+SELECT id, %(stream)s, %(transaction_id)s FROM invitation_link WHERE id = ANY(%(links)s) FOR KEY SHARE
+ON CONFLICT DO NOTHING;
+
+-- Working links, each with the rooms to which it leads: see `InvitationLink`.
 -- name: invitation_links
-SELECT id, secret, project, split_part(stream, '/', 2), person, expires_at, needs_approval FROM invitation_link l
-WHERE (secret = %(secret)s OR project = %(project)s) AND expires_at > %(now)s
-  AND EXISTS (SELECT FROM project_member m WHERE m.project = l.project)
+SELECT id, secret, l.project, role, coalesce(open, latest[:1], '{}'), person, expires_at, needs_approval
+FROM invitation_link l, LATERAL (
+    SELECT array_agg(room_id ORDER BY number DESC) FILTER (WHERE status = 'open') AS open,
+           array_agg(room_id ORDER BY status = 'draft', number DESC) AS latest
+    FROM link_room, split_part(stream, '/', 2) AS room_id,
+         LATERAL (SELECT status FROM room WHERE stream = link_room.stream LIMIT 1) r
+    WHERE link = l.id AND status <> 'cancelled'
+) AS rooms
+WHERE (secret = %(secret)s OR l.project = %(project)s) AND secret IS NOT NULL AND expires_at > %(now)s
 ORDER BY expires_at DESC, id;
 
--- name: restrict_invitation_links
-WITH revoked AS (DELETE FROM invitation_link WHERE project = %(project)s AND stream IS NULL)
-UPDATE invitation_link SET needs_approval = true WHERE project = %(project)s AND stream IS NOT NULL;
+-- name: makers_of_room_links
+SELECT id, person FROM link_room JOIN invitation_link ON id = link
+WHERE stream = %(stream)s AND secret IS NOT NULL AND expires_at > %(now)s;
 
--- name: link_target
-SELECT split_part(stream, '/', 2) FROM (
-    SELECT project, id, stream FROM invitation_link
-    UNION ALL SELECT project, link, NULL FROM project_member
-    UNION ALL SELECT project, link, stream FROM link_seat
-    UNION ALL SELECT project, link, stream FROM seat_request
-    UNION ALL SELECT invited_to_project, invitation, invited_to_stream FROM person
-) AS trace
-WHERE project = %(project)s AND id = %(id)s LIMIT 1;
+-- name: makers_of_guest_links
+SELECT id, person FROM invitation_link WHERE project = %(project)s AND role = 'guest';
+
+-- name: link_admits_freely
+SELECT EXISTS (SELECT FROM invitation_link WHERE id = %(id)s AND secret IS NOT NULL AND NOT needs_approval);
+
+-- name: restrict_invitation_links
+WITH revoked AS (DELETE FROM invitation_link WHERE project = %(project)s AND role = 'member')
+UPDATE invitation_link SET needs_approval = true WHERE project = %(project)s AND role = 'guest';
 
 -- name: link_arrivals
 SELECT person, NULL FROM project_member WHERE project = %(project)s AND link = %(id)s
 UNION ALL
 SELECT person, split_part(stream, '/', 2) FROM link_seat WHERE project = %(project)s AND link = %(id)s;
 
--- name: shared_links
-SELECT id FROM invitation_link WHERE stream = %(stream)s
-UNION
-SELECT id FROM link_seat JOIN invitation_link ON id = link WHERE link_seat.stream = %(stream)s;
-
--- name: move_invitation_links
-UPDATE invitation_link SET stream = %(to)s, expires_at = greatest(expires_at, %(until)s) WHERE id = ANY(%(ids)s);
-
--- name: drop_invitation_link
-DELETE FROM invitation_link WHERE project = %(project)s AND id = %(id)s;
+-- name: revoke_invitation_link
+UPDATE invitation_link SET secret = NULL WHERE project = %(project)s AND id = %(id)s;
 
 -- name: room_readers
 SELECT person FROM project_member WHERE project = %(project)s
@@ -182,7 +185,15 @@ SELECT person, seen_version, link, vote::text, is_declined FROM seat_request
 WHERE stream = %(stream)s AND person = coalesce(%(person)s, person) ORDER BY number;
 
 -- name: decline_seat_request
-UPDATE seat_request SET is_declined = true, vote = NULL WHERE stream = %(stream)s AND person = %(person)s;
+WITH declined AS (
+    UPDATE seat_request SET is_declined = true, vote = NULL WHERE stream = %(stream)s AND person = %(person)s RETURNING link
+)
+UPDATE invitation_link SET needs_approval = true WHERE id IN (SELECT link FROM declined);
+
+-- name: drop_link_seat
+WITH dropped AS (DELETE FROM link_seat WHERE stream = %(stream)s AND person = %(person)s RETURNING stream)
+UPDATE invitation_link SET needs_approval = true
+WHERE %(is_removed)s AND id IN (SELECT link FROM link_room JOIN dropped USING (stream));
 
 -- name: drop_link_seats
 WITH seats AS (DELETE FROM link_seat WHERE project = %(project)s AND link = %(link)s)

@@ -124,18 +124,23 @@ class MembershipStore(PostgresStore):
         """List the UIDs of those who have a seat in one of a project's rooms without being members, sorted."""
         return [person for (person,) in await self._postgres.fetch_all("guests", id=project)]
 
-    async def join(self, project: str, person: str, link: str | None = None) -> None:
+    async def join(self, project: str, person: str, link: str | None = None, *, needs_invitation: bool = True) -> None:
         """Add a person to a project and delete their invitation.
 
         Args:
             link: The ID of the invitation link that they followed, if any.
+            needs_invitation: Check their invitation or link under the project's lock, so that a request which is
+                under way cannot undo their removal.
 
         Raises:
-            RequestError: 404 for an unknown person or project, 409 if it is full.
+            RequestError: 404 for an unknown person or project or an ended invitation, 409 if it is full.
         """
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["lock_project"], {"id": project})
+            cursor = await connection.execute(SQL["may_join_project"], {"id": project, "person": person, "link": link})
+            if needs_invitation and await cursor.fetchone() != (True,):
+                raise RequestError("This invitation was revoked.", 404, "Ask the project's owner for a new one.")
             await _add_members(connection, project, [person], link)
 
         await self._postgres.run(work)

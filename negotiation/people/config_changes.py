@@ -116,6 +116,15 @@ def check_can_join(config: RoomConfig) -> None:
         raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
 
 
+def was_removed(person: str, submissions: Iterable[Submission]) -> bool:
+    """Return whether a person was removed, and has not been let in again. Leaving afterwards only ends their vetoes."""
+    is_removed = False
+    for submission in submissions:
+        if isinstance(submission, Joined | Removed) and submission.person == person:
+            is_removed = isinstance(submission, Removed)
+    return is_removed
+
+
 def has_expected_size(config: RoomConfig) -> bool:
     """Return whether the room has as many voters as it expects, so that a further seat needs approval."""
     return config.expected is not None and len(config.proposal.participants) >= config.expected

@@ -905,7 +905,10 @@ class InvitationOut(Model):
     """The organiser would have to approve your seat."""
     is_waiting: bool = False
     """You have asked for a seat, and the organiser has yet to answer."""
+    rooms: list[InvitedRoom] = Field(default_factory=list)
+    """All to which the link leads you, newest first."""
     room: str | None = None
+    """The one that the other fields describe."""
     status: Literal["draft", "open", "closed", "cancelled"] | None = None
     version: int | None = None
     """The ballot's. Send it with the vote."""
@@ -918,6 +921,14 @@ class InvitationOut(Model):
     ballot: list[BallotSection] = Field(default_factory=list)
     proposal: BallotProposal | None = None
     """The mediator's. Null while a seat needs approval."""
+
+
+class InvitedRoom(Model):
+    """A room to which a link leads, and how far you have come in it."""
+
+    room_id: str
+    question: str
+    progress: Literal["invited", "waiting", "joined", "answered"]
 
 
 class IssueRequest(Model):
@@ -1058,10 +1069,13 @@ class LinkOut(Model):
     url: str
     qr_code: str
     id: str
-    room: str | None
+    role: Literal["member", "guest"]
+    """What it makes of whoever joins."""
+    rooms: list[str]
+    """Where it leads a guest: its open rooms or, while it has none, its latest."""
     expires_at: datetime
     needs_approval: bool
-    """Somebody was removed since it was made, so each new seat needs approval."""
+    """Somebody was removed or declined, so each new seat needs approval."""
 
 
 class LlmIn(Model):
@@ -1477,7 +1491,7 @@ class PreviewOut(Model):
     """The IANA zone in which the room would read days and hours."""
     understanding: Understanding
     keeps_link: bool
-    """With `follows`: an invitation link of those people would lead to the room."""
+    """With `follows`: an invitation link of yours would lead to this room too."""
 
 
 class PriceLimitInput(Model):

@@ -104,7 +104,9 @@ class Operations:
         """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
 
     @operation("POST", "/invitations/preview")
-    def preview_invitation(self, *, token: str) -> models.InvitationOut:
+    def preview_invitation(
+        self, *, token: str, room: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+    ) -> models.InvitationOut:
         """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
 
     @operation("GET", "/metrics")
@@ -452,7 +454,7 @@ class Operations:
 
     @operation("GET", "/projects/{id}/links")
     def list_links(self, id: str) -> list[models.LinkOut]:
-        """List the working links to the rooms that you manage. The owner also gets those to the project."""
+        """List the working links that you made for guests. The owner gets all of the project's."""
 
     @operation("POST", "/projects/{id}/links")
     def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
@@ -464,7 +466,7 @@ class Operations:
 
     @operation("DELETE", "/projects/{id}/links/{link}", query=["remove_people", "discard"])
     def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
-        """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
+        """Revoke a link that you made for guests or, as the owner, any link. Safe to repeat."""
 
     @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
     def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
@@ -477,12 +479,18 @@ class Operations:
 
     @operation("PUT", "/projects/{id}/members/{uid}")
     def join_project(
-        self, id: str, uid: str, *, token: str | None = NOT_GIVEN, vote: models.VoteIn | None = NOT_GIVEN
+        self,
+        id: str,
+        uid: str,
+        *,
+        token: str | None = NOT_GIVEN,
+        room: str | None = NOT_GIVEN,
+        vote: models.VoteIn | None = NOT_GIVEN,
     ) -> models.JoinOut:
         """Accept an invitation. Safe to repeat.
 
         One to the project makes you a member: members and planners can then ask your twin and include it in
-        rooms. A link to a room only gives you a seat there, as a guest.
+        rooms. A link for guests only gives you a seat in the rooms to which it leads.
         """
 
     @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])

@@ -1,18 +1,19 @@
 """Operations to ask a question first, and to invite people to it with one link."""
 
 from datetime import datetime, timedelta
-from typing import Annotated
+from typing import Annotated, Literal
 
 import segno
 from pydantic import ConfigDict, Field
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
+from negotiation.outcomes.turnout import has_answered_in_person
 from negotiation.people.ballot_form import BallotProposal, BallotSection
-from negotiation.people.config_changes import check_can_join, has_expected_size
+from negotiation.people.config_changes import check_can_join, has_expected_size, was_removed
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
-from parley.identity import ProjectId, RoomId
+from parley.identity import PersonId, ProjectId, RoomId
 from parley.rooms.config import RoomStatus
 from parley.rooms.outcomes import Turnout
 from parley.rooms.submissions import GuestsAdmitted, Removed
@@ -28,6 +29,8 @@ from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.runtime.record import find_base_url
 from serving.services import Services
+
+_ASK_SENDER = "Ask whoever sent you the link."
 
 _LinkToken = Annotated[str, Field(pattern=r"^[!-~]{1,300}$")]
 
@@ -59,9 +62,10 @@ class LinkOut(ScannableLink):
     """An invitation link."""
 
     id: str
-    room: RoomId | None
+    role: Literal["member", "guest"] = Field(description="What it makes of whoever joins.")
+    rooms: list[RoomId] = Field(description="Where it leads a guest: its open rooms or, while it has none, its latest.")
     expires_at: datetime
-    needs_approval: bool = Field(description="Somebody was removed since it was made, so each new seat needs approval.")
+    needs_approval: bool = Field(description="Somebody was removed or declined, so each new seat needs approval.")
 
 
 class LinkTokenIn(Schema):
@@ -71,12 +75,28 @@ class LinkTokenIn(Schema):
     token: _LinkToken
 
 
+class InvitationIn(LinkTokenIn):
+    """The link to preview."""
+
+    room: RoomId | None = Field(None, description="Which of its rooms to show. Defaults to the newest.")
+    person: PersonId | None = Field(None, description="Without sign-in: who follows the link.")
+
+
 class JoinIn(Schema):
     """How somebody was invited."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76b9719d911017c592"}]})
     token: _LinkToken | None = Field(None, description="The last segment of a link. Omit it if invited by UID.")
+    room: RoomId | None = Field(None, description="Join only this one of the link's rooms. Defaults to all.")
     vote: VoteIn | None = Field(None, description="With a room's link: cast in the same step as taking the seat.")
+
+
+class InvitedRoom(Schema):
+    """A room to which a link leads, and how far you have come in it."""
+
+    room_id: RoomId
+    question: str
+    progress: Literal["invited", "waiting", "joined", "answered"]
 
 
 class InvitationOut(Schema):
@@ -88,7 +108,8 @@ class InvitationOut(Schema):
     has_joined: bool
     needs_approval: bool = Field(False, description="The organiser would have to approve your seat.")
     is_waiting: bool = Field(False, description="You have asked for a seat, and the organiser has yet to answer.")
-    room: RoomId | None = None
+    rooms: list[InvitedRoom] = Field(default=[], description="All to which the link leads you, newest first.")
+    room: RoomId | None = Field(default=None, description="The one that the other fields describe.")
     status: RoomStatus | None = None
     version: int | None = Field(None, description="The ballot's. Send it with the vote.")
     question: str | None = None
@@ -100,7 +121,7 @@ class InvitationOut(Schema):
     proposal: BallotProposal | None = Field(None, description="The mediator's. Null while a seat needs approval.")
 
 
-_WITHOUT_LINK = JoinIn(token=None, vote=None)
+_WITHOUT_LINK = JoinIn(token=None, room=None, vote=None)
 
 
 @route("POST /projects/{id}/links", status=201, errors=[404, 409])
@@ -129,9 +150,14 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
 @route("GET /projects/{id}/links", errors=[404, 409])
 @operation(is_member("id"))
 async def list_links(services: Services, access: Access, id: Uid, base_url: str) -> list[LinkOut]:
-    """List the working links to the rooms that you manage. The owner also gets those to the project."""
+    """List the working links that you made for guests. The owner gets all of the project's."""
+    links = await services.links.list_working(id)
+    if not (access.caller.owner or await access.can_access("ownership", [id])):
+        own = access.select_own_links(await services.links.list_for_guests(id))
+        links = [link for link in links if link.id in own]
+
     base = find_link_base(services.settings, base_url)
-    return [_present_link(link, base) for link in await _list_managed_links(id, services, access)]
+    return [_present_link(link, base) for link in links]
 
 
 @route("DELETE /projects/{id}/links/{link}", status=204, errors=[404, 409])
@@ -144,11 +170,9 @@ async def revoke_link(
     remove_people: _RemovePeople = False,
     discard: _Discard = False,
 ) -> None:
-    """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
-    target = await services.links.find_target(id, link)
-    if target is None:
-        return
-    await access.require(owns_project("id") | manages_room("room"), id=id, room=target.room)
+    """Revoke a link that you made for guests or, as the owner, any link. Safe to repeat."""
+    if link not in access.select_own_links(await services.links.list_for_guests(id)):
+        await access.require(owns_project("id"), id=id)
     await services.links.revoke(id, link)
     if not remove_people:
         return
@@ -166,50 +190,61 @@ async def revoke_link(
     await services.sessions.end_invited(id, link=link)
 
 
-async def _list_managed_links(project: str, services: Services, access: Access) -> list[InvitationLink]:
-    """List the project's working links that the caller manages: all for its owner, else those to their rooms."""
-    links = await services.links.list_working(project)
-    if access.caller.owner or await access.can_access("ownership", [project]):
-        return links
-    return [link for link in links if link.room and await access.manages_room(link.room)]
-
-
 @route("POST /invitations/preview", errors=[404, 409, 429])
 @operation(PUBLIC)
-async def preview_invitation(services: Services, access: Access, body: LinkTokenIn) -> InvitationOut:
+async def preview_invitation(services: Services, access: Access, body: InvitationIn) -> InvitationOut:
     """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
     link = await services.links.get(body.token)
     registry = services.adapters.registry
     await services.limiter.spend(f"link {link.id}", "requests")
     project = await registry.get_project(link.project)
     caller = await access.identify()
-    person = caller.person if await registry.list_people([caller.person or ""]) else None
+    uid = body.person if caller.owner else caller.person
+    person = uid if uid and await registry.list_people([uid]) else None
 
     invitation = InvitationOut(
         project=project.id,
-        title=None if link.room else project.title,
+        title=project.title if link.role == "member" else None,
         invited_by=(await registry.get_person(link.person or project.members[0])).name,
         has_joined=person in project.members,
     )
+    if link.role == "member":
+        return invitation
 
-    if history := await load_invited_room(link, person, services):
-        proposal = history.get_config().proposal
-        result = history.last_count.result
-        invitation.room = link.room
-        invitation.question = proposal.question
-        invitation.timezone = proposal.timezone
-        invitation.status = history.status
-        invitation.version = history.get_submissions().version
-        invitation.has_joined = person in proposal.participants
-        invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())
-        invitation.is_waiting = await services.seats.find_request(proposal.room, person or "") is not None
-        invitation.turnout = result.turnout if result else None
-        invitation.secret = history.is_secret
-        invitation.notice = write_ballot_notice(history.get_config())
-        invitation.ballot = await fill_ballot(history, person, services)
-        if history.status == "open" and (invitation.has_joined or not invitation.needs_approval):
-            invitation.proposal = fill_proposal(history, person)
+    histories = await load_invited_rooms(link, person, services)
+    invitation.rooms = [await _present_room(history, person, services) for history in histories]
+    history = await _load_invited_room(link, body.room, person, services) if body.room else histories[0]
+    config = history.get_config()
+    result = history.last_count.result
+
+    invitation.room = config.proposal.room
+    invitation.question = config.proposal.question
+    invitation.timezone = config.proposal.timezone
+    invitation.status = history.status
+    invitation.turnout = result.turnout if result else None
+
+    invitation.has_joined = person in config.proposal.participants
+    invitation.needs_approval = not invitation.has_joined and (link.needs_approval or has_expected_size(config))
+    invitation.is_waiting = await services.seats.find_request(config.proposal.room, person or "") is not None
+
+    invitation.version = history.get_submissions().version
+    invitation.secret = history.is_secret
+    invitation.notice = write_ballot_notice(config)
+    invitation.ballot = await fill_ballot(history, person, services)
+    if history.status == "open" and not invitation.needs_approval:
+        invitation.proposal = fill_proposal(history, person)
     return invitation
+
+
+async def _present_room(history: RoomHistory, person: str | None, services: Services) -> InvitedRoom:
+    """Describe a room in the list that a link shows to a person, or to a newcomer if that is None."""
+    proposal = history.get_config().proposal
+    room = InvitedRoom(room_id=proposal.room, question=proposal.question, progress="invited")
+    if person and person in proposal.participants:
+        room.progress = "answered" if has_answered_in_person(history, person) else "joined"
+    elif person and await services.seats.find_request(proposal.room, person):
+        room.progress = "waiting"
+    return room
 
 
 @route("PUT /projects/{id}/members/{uid}", errors=[404, 409], core=True)
@@ -218,40 +253,72 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
     """Accept an invitation. Safe to repeat.
 
     One to the project makes you a member: members and planners can then ask your twin and include it in rooms.
-    A link to a room only gives you a seat there, as a guest.
+    A link for guests only gives you a seat in the rooms to which it leads.
     """
     link = await services.links.get(body.token) if body.token else None
     if link is None:
         await access.require(is_invited("id") | is_member("id"), id=id)
     elif link.project != id:
         raise RequestError("The link is for another project.", 404, "POST /invitations/preview names its project.")
-    elif history := await load_invited_room(link, uid, services):
-        return await take_seat(uid, history, services, link, body.vote)
+    elif link.role == "guest":
+        return await _join_rooms(link, uid, body, services)
 
-    if body.vote:
-        raise RequestError("This invitation is not for a room.", 422, "Leave `vote` out.")
-    await services.memberships.join(id, uid, link.id if link else None)
+    if body.room or body.vote:
+        raise RequestError("This invitation is not for a room.", 422, "Leave `room` and `vote` out.")
+    await services.memberships.join(id, uid, link.id if link else None, needs_invitation=not access.caller.owner)
     return JoinOut(role="member", vote_counts=False)
 
 
-async def load_invited_room(link: InvitationLink, person: str | None, services: Services) -> RoomHistory | None:
-    """Return the room to which a link invites, or None for a link to a project. A `person` of None is a newcomer.
+async def _join_rooms(link: InvitationLink, person: str, body: JoinIn, services: Services) -> JoinOut:
+    """Seat a person in the room that they name, or else in all of a link's. They are `waiting` if they got no seat."""
+    if body.room:
+        histories = [await _load_invited_room(link, body.room, person, services)]
+    elif body.vote and len(link.rooms) > 1:
+        raise RequestError("This link leads to several rooms.", 422, "Give the `room` that your vote is for.")
+    else:
+        histories = await load_invited_rooms(link, person, services)
 
-    Raises RequestError (409) if they have no seat and can get none, because the room is cancelled or full, or they were
-    removed or declined.
+    seats = [await take_seat(person, history, services, link, body.vote) for history in histories]
+    return next((seat for seat in seats if seat.role != "waiting"), seats[0])
+
+
+async def load_invited_rooms(link: InvitationLink, person: str | None, services: Services) -> list[RoomHistory]:
+    """Return the rooms to which a link leads a person, newest first. A `person` of None is a newcomer.
+
+    Raises RequestError (409), with the reason, if a link for guests leads them nowhere.
     """
-    if link.room is None:
-        return None
+    histories = []
+    refusal = RequestError("The question was cancelled or deleted.", 409, _ASK_SENDER)
+    for room in link.rooms:
+        try:
+            histories.append(await _load_invited_room(link, room, person, services))
+        except RequestError as error:
+            refusal = error
 
-    history = await load_history(link.room, services)
+    if link.role == "guest" and not histories:
+        raise refusal
+    return histories
+
+
+async def _load_invited_room(link: InvitationLink, room: str, person: str | None, services: Services) -> RoomHistory:
+    """Return one of a link's rooms, in which a person has a seat or may ask for one.
+
+    Raises RequestError (409) if the link does not lead there, the room is full, or they were removed or declined.
+    """
+    if room not in link.rooms:
+        raise RequestError("This question is no longer open.", 409, "Follow the link again to see any others.")
+
+    history = await load_history(room, services)
     config = history.get_config()
-    if person not in config.proposal.participants:
-        if history.is_cancelled or person in (*config.removed, *config.discarded):
-            raise RequestError("You can no longer join this room.", 409, "Ask whoever sent you the link.")
-        request = await services.seats.find_request(link.room, person or "")
-        if request and request.is_declined:
-            raise RequestError("The organiser has not let you in.", 409, "Ask whoever sent you the link.")
-        check_can_join(config)
+    if person in config.proposal.participants:
+        return history
+
+    if person and was_removed(person, history.get_submissions().list_input(person)):
+        raise RequestError("You can no longer join this room.", 409, _ASK_SENDER)
+    request = await services.seats.find_request(room, person or "")
+    if request and request.is_declined:
+        raise RequestError("The organiser has not let you in.", 409, _ASK_SENDER)
+    check_can_join(config)
     return history
 
 
@@ -268,7 +335,8 @@ def _present_link(link: InvitationLink, base: str) -> LinkOut:
     url = f"{base}/#/join/{link.secret}"
     return LinkOut(
         id=link.id,
-        room=link.room,
+        role=link.role,
+        rooms=list(link.rooms),
         expires_at=link.expires_at,
         needs_approval=link.needs_approval,
         url=url,

@@ -51,7 +51,7 @@ from serving.api.submissions.recording import (
     name_submission,
     submit,
 )
-from serving.api.submissions.seats import SeatsTaken, append_join, name_newcomers, request_seat, seat_member
+from serving.api.submissions.seats import ApprovalNeeded, append_join, name_newcomers, request_seat, seat_member
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
 from serving.services import Services
@@ -113,18 +113,17 @@ async def take_seat(
     Raises:
         RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
-    config = history.get_config()
     registry = services.adapters.registry
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     ballot = _read_ballot(body, person, history) if body else None
 
-    if person in config.proposal.participants or not link.needs_approval:
-        with suppress(SeatsTaken):
-            vote_counts = await _join_and_vote(join, ballot, history, services, is_approved=False)
-            is_member = link.project in await registry.get_memberships(person)
-            return JoinOut(role="member" if is_member else "guest", vote_counts=vote_counts)
-    await request_seat(join, body, history, services)
-    return JoinOut(role="waiting", vote_counts=False)
+    try:
+        vote_counts = await _join_and_vote(join, ballot, history, services, is_approved=False)
+    except ApprovalNeeded:
+        await request_seat(join, body, history, services)
+        return JoinOut(role="waiting", vote_counts=False)
+    is_member = link.project in await registry.get_memberships(person)
+    return JoinOut(role="member" if is_member else "guest", vote_counts=vote_counts)
 
 
 async def give_seat(person: str, config: RoomConfig, services: Services, access: Access, *, optional: bool) -> None:
@@ -173,7 +172,7 @@ async def _join_and_vote(
 ) -> bool:
     """Seat a person and cast their vote in one transaction, and return whether the room has the vote.
 
-    If the room no longer takes votes, only the twin learns it. Raises SeatsTaken if the room has its expected size,
+    If the room no longer takes votes, only the twin learns it. Raises ApprovalNeeded as `append_join` does,
     unless the organiser has given the seat (`is_approved`).
     """
     cast: list[NewEvent] = []
@@ -203,15 +202,19 @@ async def vacate_seat(departure: Left | Removed, history: RoomHistory, services:
     """Submit a person's leaving or removal to a room, or cancel the room if it has not closed and needs them.
 
     For somebody who was removed earlier, this can still end their vetoes. It does nothing for anybody else without a
-    seat, or in a cancelled room.
+    seat. In a cancelled room, it only ends a guest's access.
     """
     config = history.get_config()
     has_seat = departure.person in config.proposal.participants
     ends_vetoes = departure.person in config.removed and (isinstance(departure, Left) or departure.discards_vetoes)
-    if history.is_cancelled or not (has_seat or ends_vetoes):
+    if not (has_seat or ends_vetoes):
         return
-    if has_seat and history.status != "closed" and _is_needed(departure.person, history):
+
+    is_needed = has_seat and history.status != "closed" and _is_needed(departure.person, history)
+    if history.is_cancelled or is_needed:
         await submit(RoomCancelled(), history, services)
+        is_removed = isinstance(departure, Removed)
+        await services.seats.drop_guest(config.proposal.room, departure.person, is_removed=is_removed)
     else:
         await submit(departure, history, services)
 
@@ -271,7 +274,7 @@ async def remove_participant(
         departure = Left(person=uid)
     else:
         await access.spend("rooms")
-        if uid in config.proposal.participants and history.status != "closed":
+        if uid in config.proposal.participants and history.status in ("draft", "open"):
             check_can_remove(config, uid)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
 

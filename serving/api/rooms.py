@@ -2,7 +2,7 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Mapping
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
 from contextlib import aclosing
 from dataclasses import replace
 from datetime import datetime
@@ -12,8 +12,10 @@ from typing import Annotated, Self
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from actors.twin import Twin
+from memory.accounts.links import put_room_to_links
 from memory.journal.project_context import MessageStore
 from memory.journal.receipts import RoomTask
+from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lifecycle import has_begun
@@ -29,7 +31,7 @@ from parley.events.room import RoomOpened
 from parley.identity import PersonId, ProjectId, RoomId, derive_id, new_transaction, room_address
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
-from parley.journal import StoredEvent
+from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.options import Goal
 from parley.posts import build_question_events
@@ -97,7 +99,7 @@ class _QuestionFields(RoomTerms):
     follows: RoomId | None = Field(
         None,
         description="Instead of `participants`: ask the people of this room, its guests too. You must manage it. "
-        "Its invitation links then lead to the new room, and work for at least 14 more days. Repeating an "
+        "The links that you made to it then lead to the new room too, until they expire. Repeating an "
         "earlier question or its options then replaces no decision.",
     )
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
@@ -167,7 +169,7 @@ class PreviewOut(Schema):
     asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
-    keeps_link: bool = Field(description="With `follows`: an invitation link of those people would lead to the room.")
+    keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
 
 
 class RoomOut(Schema):
@@ -239,11 +241,8 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    guests = await services.seats.list_guests(body.follows) if body.follows else {}
-    configure = partial(_configure_new, body, guests, services, access)
-    config = await create_room(body, configure, services, access, idempotency_key, guests)
-    if body.follows:
-        await services.links.move(body.follows, config.proposal.room)
+    configure = partial(_configure_new, body, services, access)
+    config = await create_room(body, configure, services, access, idempotency_key, body.follows)
     understanding = describe_understanding(config)
     return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
@@ -255,27 +254,25 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
     if body.project is None:
         config = await _configure_without_project(services, body)
     else:
-        guests = await services.seats.list_guests(body.follows) if body.follows else {}
-        config = await _configure(body, guests, services, access, "preview")
+        config = await _configure(body, services, access, "preview")
     return PreviewOut(
         title=config.title,
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
-        keeps_link=bool(body.follows and await services.links.list_shared(body.follows)),
+        keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )
 
 
-async def _configure(
-    body: RoomIn | PreviewIn, guests: Collection[str], services: Services, access: Access, room: str
-) -> RoomConfig:
+async def _configure(body: RoomIn | PreviewIn, services: Services, access: Access, room: str) -> RoomConfig:
     """Build the configuration of the room that a request asks for, under the ID `room`.
 
-    Its participants default to all members or, with `follows`, to the members and `guests` of that room. A room of one
+    Its participants default to all members or, with `follows`, to the members and guests of that room. A room of one
     would only reveal that person's preferences, so only they can open it, to wait for the others.
     """
     fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
+    guests = await services.seats.list_guests(body.follows) if body.follows else {}
     if body.follows:
         earlier = await _load_followed(body.follows, body, services)
         people = [person for person in earlier.participants if person in people or person in guests]
@@ -289,19 +286,17 @@ async def _configure(
     return await configure_room(room, request if awaits_others else require_group(request), services)
 
 
-async def _configure_new(
-    body: RoomIn, guests: Collection[str], services: Services, access: Access, room: str
-) -> RoomConfig:
+async def _configure_new(body: RoomIn, services: Services, access: Access, room: str) -> RoomConfig:
     """Build the configuration of a room to open, linked to the project's message that it puts to a vote, if any.
 
     Raises RequestError (404) if the project has no such message.
     """
     if body.from_message is None:
-        return await _configure(body, guests, services, access, room)
+        return await _configure(body, services, access, room)
     message = await MessageStore(services.adapters.postgres, body.project).find(body.from_message)
     if message is None:
         raise RequestError("The project has no such message.", 404, "Leave out `from_message`.")
-    config = await _configure(body, guests, services, access, room)
+    config = await _configure(body, services, access, room)
     return config.replace(from_message=str(message.id))
 
 
@@ -336,7 +331,7 @@ async def create_room(
     services: Services,
     access: Access,
     key: str | None,
-    guests: Mapping[str, str] | None = None,
+    follows: str | None = None,
 ) -> RoomConfig:
     """Store and start a room, once per idempotency key and body, and return its configuration.
 
@@ -344,7 +339,7 @@ async def create_room(
         body: The request's body. With `key` and the caller, it determines the room's ID.
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
         key: The idempotency key. None always opens a new room.
-        guests: For each participant who is no member, the ID of the link by which they came.
+        follows: The ID of the room whose people are asked again, if any.
     """
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     transaction = new_transaction()
@@ -359,10 +354,40 @@ async def create_room(
             else:
                 config = config.replace(opener=identify_caller(access.caller))
 
-            events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
-            stored = await services.adapters.journal.append(events, transaction)
+            if follows:
+                stored = await _store_follow_up(config, follows, services, access, transaction)
+            else:
+                events = [build_opening(config), *build_question_events(config)]
+                stored = await services.adapters.journal.append(events, transaction)
         await services.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
+
+
+async def _store_follow_up(
+    config: RoomConfig, earlier: str, services: Services, access: Access, transaction: str
+) -> list[StoredEvent]:
+    """Store a new room, seat the guests of the `earlier` one, and put it to the caller's links to that one.
+
+    It is one transaction, so a retry grants nothing. Raises RequestError (409) if one of its people has lost access
+    while the question was read.
+    """
+    room = config.proposal.room
+    guests = await services.seats.list_guests(earlier)
+    readers = await services.seats.list_readers(config.proposal.project, earlier)
+    if not readers.issuperset(config.proposal.participants):
+        raise RequestError("One of these people has just left or been removed.", 409, "Ask again.")
+    links = access.select_own_links(await services.links.list_for_room(earlier))
+
+    async def build_events(_: object) -> list[NewEvent]:
+        """Build the room's first events."""
+        return [build_opening(config), *build_guest_seats(config, guests), *build_question_events(config)]
+
+    async def put_to_links(connection: Connection, _: object) -> None:
+        """Put the room to the links, unless it is written for members only."""
+        if config.proposal.admits_guests:
+            await put_room_to_links(connection, room, links)
+
+    return await services.adapters.journal.transact(room_address(room), build_events, transaction, put_to_links)
 
 
 @route("GET /rooms/{id}", errors=[404], core=True)

@@ -20,7 +20,7 @@ from parley.identity import PersonId, Title, derive_id
 from parley.llm.traffic import BudgetStatus, LlmState
 from parley.people import Person
 from parley.settings.groups import EMAIL_PATTERN
-from serving.api.invitations import LinkTokenIn, ScannableLink, draw_qr_code, find_link_base, load_invited_room
+from serving.api.invitations import LinkTokenIn, ScannableLink, draw_qr_code, find_link_base, load_invited_rooms
 from serving.api.monitoring import probe_llm
 from serving.api.operation import operation, route
 from serving.api.schema import Schema, Uid, convert_validation_error
@@ -186,7 +186,7 @@ async def sign_in(services: Services, access: Access, body: SignInIn) -> Started
 async def _register(body: SignInIn, services: Services) -> StartedSession:
     """Create a new person for the holder of an invitation link, and start their session."""
     link = await services.links.get(body.token)
-    await load_invited_room(link, None, services)
+    await load_invited_rooms(link, None, services)
     await services.limiter.spend(f"link {link.id}", "registrations")
 
     person = _make_person(body.name or "", body.timezone)

@@ -169,6 +169,13 @@ class Access:
         members = [member for project in await self.list_projects() for member in project.members]
         return await self._registry.list_people([self.caller.person or "", *members])
 
+    def select_own_links(self, makers: Mapping[str, str | None]) -> list[str]:
+        """Return the IDs of the caller's links, given who made each. A maker of None is the local owner."""
+        own: set[str | None] = {self.caller.person} if self.caller.person else set()
+        if self.caller.succeeds_owner:
+            own.add(None)
+        return [link for link, maker in makers.items() if maker in own]
+
     def may_speak_as(self, uid: str) -> bool:
         """Return whether the caller is this person, or the local owner of a server without sign-in."""
         return self.caller.owner or self.caller.person == uid

@@ -84,7 +84,7 @@ async function renderView(signal) {
   const me = await loadSession();
   setViewerZone(me.timezone);
   signal.throwIfAborted();
-  const [, requested, id = ""] = location.hash.split("/");
+  const [, requested, id = "", part] = location.hash.split("/");
   const home = me.invitations?.length || me.auth.has_session ? "projects" : "profile";
   const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
@@ -92,7 +92,7 @@ async function renderView(signal) {
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
-  return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), signal })];
+  return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];
 }
 
 /** @param {Problem} error */

@@ -17,6 +17,8 @@ declare global {
   interface ViewContext {
     me: Session;
     id: string;
+    /** The segment of the fragment after `id`, if any. */
+    part?: string;
     signal: AbortSignal;
   }
 

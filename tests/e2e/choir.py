@@ -51,8 +51,8 @@ class Choir:
     def make_link(self, room: str | None = None, by: str = "ana") -> dict[str, str]:
         return self[by].http.post(f"{self.path}/links", json={"room": room}).raise_for_status().json()
 
-    def join(self, name: str, link: dict[str, str], option: str = "") -> httpx.Response:
-        body = {"token": link["url"].rpartition("/")[2], "vote": {"option": option} if option else None}
+    def join(self, name: str, link: dict[str, str], option: str = "", room: str | None = None) -> httpx.Response:
+        body = {"token": link["url"].rpartition("/")[2], "room": room, "vote": {"option": option} if option else None}
         return self[name].http.put(f"{self.path}/members/{self.uid(name)}", json=body)
 
     def vote(self, name: str, room: str, option: str) -> None:

@@ -319,8 +319,9 @@ def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -
     assert (invitation["room"], invitation["needs_approval"]) == (second, True)  # Hal may know the link.
 
     assert choir["ana"].http.post("/rooms/preview", json=asked).json()["keeps_link"]
-    third = choir["ana"].http.post("/rooms", json=asked).json()["room_id"]  # The link has moved on meanwhile.
-    assert [listed.room for listed in choir["ana"].api.list_links(choir.id) if listed.id == link["id"]] == [third]
+    third = choir["ana"].http.post("/rooms", json=asked).json()["room_id"]
+    [listed] = [listed for listed in choir["ana"].api.list_links(choir.id) if listed.id == link["id"]]
+    assert listed.rooms == [third, second, first]
 
     choir["ana"].http.delete(f"{choir.path}/links/{link['id']}", params={"remove_people": True}).raise_for_status()
     assert [choir.read(room)["people"]["participants"] for room in (first, second)] == [[choir.uid("ana")]] * 2

@@ -54,6 +54,29 @@ async def test_migration_error_quotes_no_data(conninfo: str, migrations: Path) -
         await Postgres(conninfo).open()
 
 
+async def test_links_keep_their_room_role_and_expiry(conninfo: str, migrations: Path) -> None:
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("000[1-3]_*.sql")):
+            connection.execute(file.read_bytes())
+        connection.execute("""
+            INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ana', 'Ana', 'UTC', '');
+            INSERT INTO project (id, title, transaction_id) VALUES ('club', '', ''), ('empty', '', '');
+            INSERT INTO project_member VALUES ('club', 'ana', 1, NULL, '');
+            INSERT INTO stream VALUES ('room/dinner', 0, '');
+            INSERT INTO invitation_link VALUES
+                ('a', 'a', 'club', 'room/dinner', 'ana', '2020-06-01', true, ''),
+                ('b', 'b', 'club', NULL, 'ana', '2030-06-01', false, ''),
+                ('c', 'c', 'empty', NULL, NULL, '2030-06-01', false, '');
+        """)
+
+        connection.execute((migrations / "0004_link_rooms.sql").read_bytes())
+        links = connection.execute("""
+            SELECT secret, role, stream, extract(year FROM expires_at), needs_approval
+            FROM invitation_link LEFT JOIN link_room ON link = id ORDER BY id
+        """)
+        assert links.fetchall() == [("a", "guest", "room/dinner", 2020, True), ("b", "member", None, 2030, False)]
+
+
 async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:
     newer = migrations / "9001_newer.sql"
     newer.write_text("CREATE TABLE newer (n int)")

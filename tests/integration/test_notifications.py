@@ -323,7 +323,7 @@ async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group
 
 async def test_latecomer_is_told_the_decision_but_not_booked(group: Group) -> None:
     await Registry(group.postgres).put_person(Person(uid=(cy := f"cy-{group.id}"), name="Cy"), "t")
-    await MembershipStore(group.postgres).join(group.id, cy)
+    await MembershipStore(group.postgres).join(group.id, cy, needs_invitation=False)
     await group.confirm(cy)
     await group.count("fri")
     await group.deliver()

@@ -295,6 +295,38 @@ async def test_a_join_that_is_under_way_does_not_undo_a_removal(services: Servic
         await take_seat("guest", before, services, link, None)
 
 
+async def test_a_join_that_is_under_way_gets_no_seat_by_a_revoked_link(services: Services) -> None:
+    room = (await open_with_guests(services)).room_id
+    link = await services.links.create(CLUB, room, None, timedelta(1))
+    await revoke_link(services, act_as(services, "owner"), CLUB, link.id)
+    joined = await take_seat("stranger", await load_history(room, services), services, link, None)
+    assert joined.role == "waiting"
+
+
+@pytest.mark.parametrize("by_link", [True, False])
+async def test_a_join_that_is_under_way_does_not_restore_a_member(services: Services, by_link: bool) -> None:
+    link = await services.links.create(CLUB, None, "owner", timedelta(1))
+    await leave_project(services, act_as(services, "owner"), CLUB, "removed")
+    with pytest.raises(RequestError, match="revoked"):
+        await services.memberships.join(CLUB, "removed", link.id if by_link else None)
+
+
+async def test_a_guest_who_is_removed_while_a_question_is_read_is_not_seated(services: Services) -> None:
+    first = (await open_with_guests(services, "guest")).room_id
+    parse = services.parser.parse
+
+    async def remove_and_parse(request: Any) -> object:
+        await leave_project(services, act_as(services, "owner"), CLUB, "guest")
+        return await parse(request)
+
+    body = RoomIn(project=CLUB, question="Red or blue?", follows=first)
+    with (
+        patch.object(type(services.parser), "parse", side_effect=remove_and_parse),
+        pytest.raises(RequestError, match="removed"),
+    ):
+        await open_room(services, act_as(services, "opener"), body)
+
+
 @pytest.mark.parametrize("is_first", [True, False])
 async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts(
     services: Services, is_first: bool

@@ -6,7 +6,7 @@ from memory.accounts.links import SeatRequest
 from memory.journal.events import EventQuery
 from negotiation.journal import build_submission_events
 from negotiation.names import distinguish_names, quote_unsafe_name
-from negotiation.people.config_changes import apply_submissions, check_can_join, has_expected_size
+from negotiation.people.config_changes import apply_submissions, check_can_join, has_expected_size, was_removed
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import RoomOpened, Submitted
@@ -21,8 +21,8 @@ from serving.services import Services
 _MAX_RETURNS = 50
 
 
-class SeatsTaken(Exception):
-    """The room has its expected size, and the organiser has not approved another seat."""
+class ApprovalNeeded(Exception):
+    """The organiser must approve a seat, because the room has its expected size or the link requires it."""
 
 
 async def append_join(
@@ -37,11 +37,12 @@ async def append_join(
         related: Events to append in the same transaction, such as the person's vote.
 
     Raises:
-        SeatsTaken: The seat needs approval.
+        ApprovalNeeded: The seat needs approval.
         ClosingConflict: The room has closed since `history` was read.
         RequestError: The room is full or cancelled, or the person was removed from it (409).
     """
     room = history.get_config().proposal.room
+    is_restricted = join.link is not None and not await services.links.admits_freely(join.link)
 
     async def decide(query: EventQuery) -> list[NewEvent]:
         """Return the events that seat the person, and then `related`. Raises as `append_join` does, under the lock."""
@@ -52,11 +53,11 @@ async def append_join(
         if join.person in config.proposal.participants:
             return [*related]
 
-        if join.person in (*config.removed, *config.discarded) and not is_approved:
+        if was_removed(join.person, submissions) and not is_approved:
             raise RequestError("You were removed from this room.", 409, "Only its organiser can let you in again.")
         check_can_join(config)
-        if has_expected_size(config) and not is_approved:
-            raise SeatsTaken
+        if (is_restricted or has_expected_size(config)) and not is_approved:
+            raise ApprovalNeeded
         earlier = sum(isinstance(submission, Joined) and submission.person == join.person for submission in submissions)
         if earlier >= _MAX_RETURNS:
             raise RequestError("This person has left the room too often.", 409, "Open a new one: POST /rooms.")
@@ -94,7 +95,7 @@ async def seat_member(
         await append_join(join, history, services, is_approved=is_approved)
     except ClosingConflict:
         await seat_member(person, room, services, is_approved=is_approved, optional=optional, vote=vote)
-    except SeatsTaken:
+    except ApprovalNeeded:
         await request_seat(join, vote, history, services)
         raise RequestError("All seats are taken.", 409, "The organiser has been asked to let you in.") from None
 

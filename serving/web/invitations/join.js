@@ -1,23 +1,60 @@
-// What an invitation link opens: the question, the ballot and a field for the name.
+// What an invitation link opens: its open questions, or one with its ballot and a field for the name.
 
 import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { actions, form, personBadge, quietButton, toast } from "../lib/widgets.js";
+import { actions, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { describeTurnout } from "../room/status.js";
 import { renderWaiting } from "./waiting.js";
 
-/** @param {string} token */
-const loadInvitation = (token) => post("/invitations/preview", { body: { token } });
+const PROGRESS = {
+  invited: "Not answered yet",
+  joined: "Not answered yet",
+  waiting: "Waiting for the organiser",
+  answered: "Answered",
+};
+
+/** @param {Session} me @param {string} token @param {string} [room] */
+const loadInvitation = (me, token, room) => post("/invitations/preview", { body: { token, room, person: me.uid } });
 
 /** @param {Api.InvitationOut} invitation */
 const enter = ({ room, project }) => location.replace(room ? path`#/rooms/${room}` : path`#/projects/${project}`);
 
-/** @param {ViewContext} context */
-export const joinView = (context) =>
-  loadInvitation(context.id).then((invitation) => renderInvitation(context, invitation), renderDeadLink);
+/**
+ * The fragment's `part` picks one of the link's rooms. If that is no longer open, the link shows the others.
+ * @param {ViewContext} context @returns {Promise<Child>}
+ */
+export function joinView(context) {
+  const { me, id: token, part: room } = context;
+  return loadInvitation(me, token, room).then(
+    (invitation) =>
+      !room && invitation.rooms.length > 1 ? renderRooms(token, invitation) : renderInvitation(context, invitation),
+    (error) => (room && error.status === 409 ? joinView({ ...context, part: null }) : renderDeadLink(error)),
+  );
+}
+
+/** @param {string} token @param {Api.InvitationOut} invitation */
+function renderRooms(token, { invited_by, rooms }) {
+  /** @param {Api.InvitedRoom} room */
+  const renderRoom = ({ room_id, question, progress }) =>
+    h(
+      "li",
+      h(
+        "a.spread",
+        { href: path`#/join/${token}/${room_id}` },
+        h("b", question),
+        tag(PROGRESS[progress], progress === "answered" ? "good" : ""),
+      ),
+    );
+  return h(
+    ".narrow",
+    h("p.asker", personBadge(invited_by), "asks"),
+    h("h1", `${rooms.length} open questions`),
+    h("ul.rows", rooms.map(renderRoom)),
+  );
+}
 
 /** @param {ViewContext} context @param {Api.InvitationOut} invitation */
 function renderInvitation({ me, id: token, signal }, invitation) {
@@ -26,7 +63,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
     enter(invitation);
     return h("h1", question ?? title);
   }
-  if (invitation.is_waiting) return renderWaiting(token, invitation, signal);
+  if (invitation.is_waiting) return renderWaiting(() => loadInvitation(me, token, room), invitation, signal);
   const needsProvider = me.signedOut && me.auth.issuer !== "local";
   return h(
     ".narrow",
@@ -54,6 +91,10 @@ function renderJoinForm(me, token, invitation) {
     me.signedOut
       ? (await post("/auth/session", { body: { link: "invitation", token, name, timezone: getTimezone() } })).uid
       : createPerson(me, name);
+  const hasMore = invitation.rooms.some(
+    ({ room_id, progress }) => room_id !== invitation.room && progress === "invited",
+  );
+  const showMore = () => navigate(path`#/join/${token}`);
   let { uid } = me;
   /** @param {Fields} data */
   const join = async (data) => {
@@ -62,17 +103,19 @@ function renderJoinForm(me, token, invitation) {
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
-      body: { token, vote },
+      body: { token, room: invitation.room, vote },
     }).catch(async (error) => {
-      if (vote && error.status === 409) showBallot(await loadInvitation(token)); // The options may have been edited.
+      // The options may have been edited.
+      if (vote && error.status === 409) showBallot(await loadInvitation(me, token, invitation.room));
       throw error;
     });
-    if (joined.role === "waiting") return navigate();
+    if (joined.role === "waiting") return hasMore ? showMore() : navigate();
     if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid, ballot.getVersion());
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");
-    if (invitation.room) enter(invitation);
+    if (hasMore) showMore();
+    else if (invitation.room) enter(invitation);
     else location.replace(path`#/sharing/${invitation.project}`);
   };
   if (invitation.status === "open") showBallot(invitation);

@@ -72,11 +72,17 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
       h("small", `Works until ${formatDate(link.expires_at)}.`),
       quietButton("Revoke link", () => revoke(link.id)),
     ),
+    link.rooms.length > 1 &&
+      h("p", `This link leads to ${link.rooms.length} open questions. Revoking it ends it for all of them.`),
     link.needs_approval &&
-      h("small", "Somebody was removed, so you approve whoever uses this link now. A new link needs no approval."),
+      h(
+        "small",
+        "Somebody was removed or declined, so you approve whoever uses this link now. A new link needs no approval.",
+      ),
   ];
   const load = async () => {
-    const link = (await get("/projects/{id}/links", { id: project })).find((projectLink) => projectLink.room === room);
+    const links = await get("/projects/{id}/links", { id: project });
+    const link = links.find(({ role, rooms }) => (room ? rooms.includes(room) : role === "member"));
     fill(
       element,
       me.owner &&
@@ -98,7 +104,7 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
       h(
         "small",
         room
-          ? "Anybody with the link can answer this question as a guest. They see nothing else of the project."
+          ? "Anybody with the link can answer as a guest. They see nothing else of the project."
           : "Anybody with the link can join this project, and then sees its members, notes and decisions.",
       ),
     );

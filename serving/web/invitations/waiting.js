@@ -1,12 +1,12 @@
 // What a link shows to somebody whose seat awaits the organiser's approval.
 
-import { poll, post } from "../lib/api.js";
+import { poll } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 
-/** @param {string} token @param {Api.InvitationOut} invitation @param {AbortSignal} signal */
-export function renderWaiting(token, { question }, signal) {
+/** @param {() => Promise<Api.InvitationOut>} reload @param {Api.InvitationOut} invitation @param {AbortSignal} signal */
+export function renderWaiting(reload, { question }, signal) {
   const check = async () => {
-    const isWaiting = await post("/invitations/preview", { body: { token } }).then(
+    const isWaiting = await reload().then(
       (invitation) => invitation.is_waiting,
       (error) => error.retryable,
     );

@@ -44,7 +44,7 @@ export function askQuestion(question, project = "") {
 }
 
 /**
- * Ask the people of the room `id` something else. Its link then leads to the new room.
+ * Ask the people of the room `id` something else. The asker's link then leads to the new room too.
  * @param {ViewContext} context
  */
 export async function askAgainView(context) {
@@ -195,8 +195,7 @@ function renderPreview(
       quietButton("Change the question", goBack),
     ),
     others.length > 0 && h("small", `This goes to ${formatNames(others.map((uid) => names[uid]))}.`),
-    preview.keeps_link &&
-      h("small", "The link that you shared will lead to this question, and work for another 14 days."),
+    preview.keeps_link && h("small", "The link that you shared will lead to this question too, until it expires."),
     Object.keys(guests).length > 0 &&
       h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),
   );

@@ -39,6 +39,32 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     expect(page.get_by_role("row", name="Bowling")).not_to_contain_text("2 yes")
 
 
+def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the_next(
+    client: ApiClient, tab: Tab
+) -> None:
+    people = client.create_group("page-late", {"ada-late": {}, "bo-late": {}})
+    first = client.open_room("page-late", "Pizza or sushi?", people, expected=3)["room_id"]
+    link = client.api.create_link("page-late", room=first).url
+    client.api.open_room(project="page-late", question="Bowling or karaoke?", follows=first, expected=3)
+
+    tab.page.goto(link)
+    tab.follow("Pizza or sushi?")
+    tab.mark("Pizza", "Yes")
+    tab.type("What is your name?", "Latecomer")
+    tab.press("Send my answer")
+    expect(tab.page.get_by_role("link", name="Pizza or sushi?")).to_contain_text("Answered")
+    tab.check_layout("open-questions")
+    tab.follow("Bowling or karaoke?")
+    tab.mark("Bowling", "Yes")
+    tab.press("Send my answer")
+    expect(tab.page.get_by_role("row", name="Bowling")).to_contain_text("1 yes")
+
+    third = client.api.open_room(project="page-late", question="Tea or coffee?", follows=first, expected=3)
+    tab.page.goto(link)
+    tab.follow("Tea or coffee?")
+    tab.page.wait_for_url(f"**/rooms/{third.room_id}")
+
+
 def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = wren, _ = client.create_group("page-unnamed", {"wren": {}, "yuri": {}})
     client.ask(wren, "I am allergic to shellfish.")
