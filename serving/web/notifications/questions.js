@@ -4,6 +4,7 @@ import { Problem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, form, input, openDialog, quietButton, toast } from "../lib/widgets.js";
+import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { ANSWERS, RATINGS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
 
@@ -12,6 +13,7 @@ import { withLocalTimes } from "../room/times.js";
 /** @param {Api.Question} question */
 function writeHeading({ kind, answers }) {
   if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
+  if (kind === "release") return WHERE;
   return kind === "rating" ? "What works for you?" : "Question for you";
 }
 
@@ -24,17 +26,24 @@ export function renderQuestion(question, onAnswered, room) {
   /** @type {Send} */
   const send = async (answer) => {
     await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
+    return finish(answer.ratings ? "Your ratings are in." : "Answer submitted.");
+  };
+  const finish = (receipt = "Saved.") => {
     element.remove();
-    toast(answer.ratings ? "Your ratings are in." : "Answer submitted.");
+    toast(receipt);
     return onAnswered();
+  };
+  const renderBody = () => {
+    if (kind === "release") return renderReleaseQuestion(question, finish);
+    return kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room);
   };
   const href = question.room ? path`#/rooms/${question.room}` : kind === "unread" ? "#/profile" : "#/profile/sources";
   const element = h(
     ".card.stack.question",
     { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
-    !room && h("a", { href }, title),
-    kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room),
+    !room && kind !== "release" && h("a", { href }, title),
+    renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
     kind === "unknown" &&
       room?.status === "closed" &&

@@ -5,7 +5,7 @@ import { h } from "../lib/dom.js";
 import { fold, select, toast } from "../lib/widgets.js";
 
 export const AUDIENCES = [
-  ["group", "The group"],
+  ["group", "Allowed projects"],
   ["mediator", "Only the mediator"],
   ["self", "Only my twin"],
 ];
@@ -40,37 +40,31 @@ export function renderWording(me, { id, text }, audience, reload) {
 }
 
 /**
- * What each audience may hear. Given a number of `visible` wordings, all others are folded.
- * @param {Session} me @param {Partial<Api.DisclosureOut>} disclosure @param {Action} reload
+ * What each audience may hear. All but a number of `visible` wordings are folded.
+ * @param {Session} me @param {Pick<Api.ProfileOut, "group" | "mediator">} profile @param {Action} reload
+ * @param {number} visible
  */
-export function renderAudiences(me, { group, mediator, kept = [] }, reload, visible = Infinity) {
+export function renderAudiences(me, { group, mediator }, reload, visible) {
   /** @param {Api.Source[]} wordings @param {string} audience */
   const render = (wordings, audience) => wordings.map((wording) => renderWording(me, wording, audience, reload));
   return [
     h(
       "small",
       group.length
-        ? "A change holds in all your projects."
-        : "Nothing yet. Your entries still count in your twin’s sealed ballots. If you have given it files, see under Sources what you can let the group hear.",
+        ? "It says each only in the projects where you allow its source."
+        : "Nothing yet. Your entries still count in your twin’s sealed ballots.",
     ),
     fold(render(group, "group"), visible, "more-heard"),
     mediator.length > 0 &&
       h(
         "details",
-        { id: "mediator", open: visible === Infinity },
+        { id: "mediator" },
         h("summary", `Only the mediator may hear (${mediator.length})`),
         h(
           ".stack",
-          h("small", "The mediator is the AI that drafts a result. It is not told why."),
+          h("small", "The mediator is the AI that drafts a result. It gets only these words, in confidence."),
           render(mediator, "mediator"),
         ),
-      ),
-    kept.length > 0 &&
-      h(
-        "details",
-        { id: "kept" },
-        h("summary", `Only your twin knows (${kept.length})`),
-        h(".stack", render(kept, "self")),
       ),
   ];
 }

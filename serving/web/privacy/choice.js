@@ -1,16 +1,18 @@
-// The one choice on joining a project: how the twin represents its person there.
+// The choice on joining a project: how the twin represents its person there, and from which sources.
 
-import { get, patch, path } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
+import { get, patch, path, put } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
 import { actions, checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
-import { renderAudiences } from "./audiences.js";
+import { LISTENERS, UNRELEASED, createReleases, loadReleases, saveReleases } from "./releases.js";
+
+/** @typedef {{ id: string, title: string, room?: string }} Place A project, with the `room` that a guest answers for. */
 
 const QUESTION = "How should your twin speak for you?";
 const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It writes your position from what the group may hear, and posts it under your name, labelled as your twin’s. Planners may read those entries too. You can correct or withdraw a position.",
+    "It writes your position from the sources that you choose below, and posts it under your name, labelled as your twin’s. It also answers members and planners from them. You can correct or withdraw a position.",
   ],
   show_me_first: [
     "Show me first",
@@ -20,20 +22,24 @@ const MODES = {
 };
 
 /**
- * The form. The mode is saved only when it is submitted.
- * @param {Session} me @param {string} project @param {string} label @param {Action} [onSaved]
+ * The form. Nothing is saved until it is submitted.
+ * @param {Session} me @param {Place} place @param {string} label @param {Action} onSaved
  */
-async function renderChoice(me, project, label, onSaved) {
-  const address = { uid: me.uid, id: project };
-  const status = h("small");
-  const list = h(".stack.spoken");
-  const reload = async () => {
-    const disclosure = await get("/people/{uid}/projects/{id}/disclosure", address);
-    status.textContent = disclosure.has_chosen ? "" : `Until you choose, “${MODES[disclosure.mode][0]}” holds.`;
-    redraw(list, disclosure, () => [h("h3", "What the group may hear"), renderAudiences(me, disclosure, reload)]);
-    return disclosure;
-  };
-  const { mode, has_chosen } = await reload();
+async function renderChoice(me, { id, room }, label, onSaved) {
+  const address = { uid: me.uid, id };
+  const [{ mode, has_chosen }, releases] = await Promise.all([
+    get("/people/{uid}/projects/{id}/disclosure", address),
+    loadReleases(me, room),
+  ]);
+  const status = !has_chosen && h("small", `Until you choose, “${MODES[mode][0]}” holds.`);
+  const sources = createReleases(releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
+  const listeners = room ? "Whoever can read this room" : `This project’s ${LISTENERS}`;
+  const list = h(
+    ".stack",
+    h("h3", "What may it speak from?"),
+    sources.element,
+    h("small", `${listeners} may hear what you allow. Any other source ${UNRELEASED}`),
+  );
   const current = has_chosen ? mode : RECOMMENDED;
   list.hidden = current === "only_vote";
   /** @param {[string, string[]]} mode */
@@ -47,10 +53,18 @@ async function renderChoice(me, project, label, onSaved) {
     });
   /** @param {Fields} data */
   const save = async (data) => {
+    const changes = sources.listChanges().filter(({ isReleased }) => !(isReleased && list.hidden));
+    // Sources are settled before the twin may speak. But a guest's release starts a debate, which needs the mode.
+    const forRoom = changes.filter(({ isReleased }) => room && isReleased);
+    await saveReleases(
+      me,
+      changes.filter((change) => !forRoom.includes(change)),
+    );
     await patch("/people/{uid}/projects/{id}/disclosure", { ...address, body: { mode: data.get("mode") } });
-    status.textContent = "";
+    for (const { source } of forRoom)
+      await put("/rooms/{id}/releases/{uid}/{source}", { id: room, uid: me.uid, source });
     toast("Saved.");
-    await onSaved?.();
+    await onSaved();
   };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
   return form(save, status, modes, list, submitButton(label));
@@ -59,41 +73,55 @@ async function renderChoice(me, project, label, onSaved) {
 /** The step after joining a project. @param {ViewContext} context */
 export async function sharingView(context) {
   const { id, title } = await get("/projects/{id}", { id: context.id });
-  return renderStep(context, id, `Your twin in ${title}`, path`#/projects/${id}`);
+  return renderStep(context, { id, title }, path`#/projects/${id}`);
 }
 
 /** The same step from a room, such as after a guest's vote. @param {ViewContext} context */
 export async function roomSharingView(context) {
-  const { config } = await get("/rooms/{id}", { id: context.id });
-  return renderStep(context, config.proposal.project, "Your twin in this project", path`#/rooms/${context.id}`);
+  const { me, id: room } = context;
+  const { config, you } = await get("/rooms/{id}", { id: room, person: me.owner ? me.uid : null });
+  const place = { id: config.proposal.project, title: "this project", room: you.is_guest ? room : null };
+  return renderStep(context, place, path`#/rooms/${room}`);
 }
 
-/** @param {ViewContext} context @param {string} project @param {string} title @param {string} next */
-async function renderStep({ me, signal }, project, title, next) {
+/** @param {ViewContext} context @param {Place} place @param {string} next */
+async function renderStep({ me, signal }, place, next) {
   return h(
     ".first-run",
-    h("h1", title),
+    h("h1", `Your twin in ${place.title}`),
     h("p.lead", "You can change this at any time under “My twin”, or ", h("a", { href: next }, "decide later"), "."),
-    h(".card", await renderChoice(me, project, "Continue", () => signal.aborted || location.replace(next))),
+    h(".card", await renderChoice(me, place, "Continue", () => signal.aborted || location.replace(next))),
   );
 }
 
 /**
- * A line with the mode in one project, which fills itself.
- * @param {Session} me @param {{ id: string, title: string }} project @param {Action} reload
+ * A line for each place with the mode there, which fills itself. A guest's rooms in one project share their mode.
+ * @param {Session} me @param {Place[]} places @param {Action} reload
  */
-export function renderMode(me, { id, title }, reload) {
-  const label = h("b");
-  const load = async () => {
+export function renderModes(me, places, reload) {
+  const labels = new Map(places.map((place) => [place, h("b")]));
+  /** @param {string} id */
+  const load = async (id) => {
     const { mode } = await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id });
-    fill(label, MODES[mode][0]);
+    for (const [place, label] of labels) if (place.id === id) fill(label, MODES[mode][0]);
   };
-  const change = async () => {
-    const dialog = openDialog(`Your twin in ${title}`, await renderChoice(me, id, "Save", () => dialog.close()));
-    dialog.addEventListener("close", () => Promise.all([load(), reload()]));
+  /** @param {Place} place */
+  const change = async (place) => {
+    const dialog = openDialog(
+      `Your twin in ${place.title}`,
+      await renderChoice(me, place, "Save", () => dialog.close()),
+    );
+    dialog.addEventListener("close", () => Promise.all([load(place.id), reload()]));
   };
-  load();
-  return h("li", { "aria-label": title }, h("p", `${title}: `, label), quietButton("Change", change));
+  for (const project of new Set(places.map(({ id }) => id))) load(project);
+  return places.map((place) =>
+    h(
+      "li",
+      { "aria-label": place.title },
+      h("p", `${place.title}: `, labels.get(place)),
+      quietButton("Change", () => change(place)),
+    ),
+  );
 }
 
 /**
@@ -105,7 +133,7 @@ export function renderChoiceOffer(me, project) {
     ".card.notice.stack.choice-offer",
     { hidden: true },
     h("h2", QUESTION),
-    h("p", "We recommend “Speak for me”, so that your reasons are heard. You first see what it would say."),
+    h("p", "We recommend “Speak for me”, so that your reasons are heard. You choose what it may speak from."),
     actions(h("a.button", { href: path`#/sharing/${project}` }, "See the choices")),
   );
   get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project }).then(({ mode, has_chosen }) => {

@@ -1,13 +1,13 @@
-// The part of the twin's page on what the group may hear, how the twin speaks in each project, and what it has used.
+// The part of the twin's page on what it could say, how it speaks in each project, and what it has used.
 
 import { get, path } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { fold } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
-import { listGuestProjects } from "../projects/guest-rooms.js";
+import { listGuestRooms } from "../projects/guest-rooms.js";
 import { renderAudiences } from "./audiences.js";
-import { renderMode } from "./choice.js";
+import { renderModes } from "./choice.js";
 
 const MAX_LOGGED_ROOMS = 50;
 const VISIBLE = 3; // wordings, and projects
@@ -18,16 +18,21 @@ const VISIBLE = 3; // wordings, and projects
  */
 export async function createSharing(me, reload) {
   const memberships = await get("/people/{uid}/projects", { uid: me.uid });
-  const projects = [...memberships, ...(await listGuestProjects(me, memberships))];
+  const guestRooms = await listGuestRooms(me, memberships);
+  const seats = guestRooms.map(({ project, question, room_id }) => ({
+    id: project,
+    title: `“${question}”`,
+    room: room_id,
+  }));
   const wordings = h(".stack.spoken");
   const rooms = h(".stack");
   /** @param {Api.ProfileOut} profile */
   const show = ({ group, mediator }) =>
     redraw(wordings, [group, mediator], () => renderAudiences(me, { group, mediator }, reload, VISIBLE));
-  const modes = projects.map((project) => renderMode(me, project, reload));
+  const modes = renderModes(me, [...memberships, ...seats], reload);
   const element = h(
     ".card.stack",
-    h("h2", "What the group may hear"),
+    h("h2", "What your twin could say"),
     wordings,
     h("h3", "How your twin speaks for you"),
     modes.length
@@ -36,7 +41,7 @@ export async function createSharing(me, reload) {
   );
   const ontoggle = async () => {
     const used = await get("/people/{uid}/disclosures", { uid: me.uid, limit: MAX_LOGGED_ROOMS });
-    const names = new Map(projects.flatMap((project) => Object.entries(project.names)));
+    const names = new Map(memberships.flatMap((project) => Object.entries(project.names)));
     const note = used.length ? `Your latest rooms, ${MAX_LOGGED_ROOMS} at most. Only you see this.` : "Nothing yet.";
     fill(
       rooms,

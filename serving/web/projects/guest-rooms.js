@@ -16,13 +16,3 @@ export async function listGuestRooms(me, projects) {
 /** @param {Api.RoomSummary[]} rooms */
 export const renderGuestRooms = (rooms) =>
   rooms.length > 0 && section("Where you are a guest", "", h("ul.rows", rooms.map(renderRoomRow)));
-
-/**
- * The projects in which somebody is a guest. Each is named after its latest question, as a guest knows no title.
- * @param {Session} me @param {Api.ProjectSummary[]} projects The projects of which they are a member.
- */
-export async function listGuestProjects(me, projects) {
-  const rooms = await listGuestRooms(me, projects);
-  const latest = rooms.filter((room) => room === rooms.find(({ project }) => project === room.project));
-  return latest.map(({ project, question }) => ({ id: project, title: `“${question}”`, names: {} }));
-}

@@ -24,7 +24,7 @@ export function renderPlanners({ id: project, planners }, isOwner, load) {
       (data) => change(data.get("planner").trim(), true),
       h(
         "p",
-        "It can open and read this project’s rooms, and ask every member’s twin what is shared here. It is removed when you leave.",
+        "It can open and read this project’s rooms, and ask every member’s twin what it may say here. It is removed when you leave.",
       ),
       field(
         "Planner ID",

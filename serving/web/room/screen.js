@@ -19,6 +19,7 @@ import { renderPlan } from "./plan.js";
 import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderOutcome } from "./record.js";
+import { createReleaseOffers } from "./release-offers.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 
 const MAX_HEADLINE = 80; // characters
@@ -41,6 +42,7 @@ export function createScreen(first, remove) {
   const own = createPrivateParts(ballot.unfold);
   const nextSteps = createNextSteps();
   const position = createOwnPosition();
+  const offers = createReleaseOffers();
   const why = createWhy();
   const debate = createDebate(first);
   const seatRequests = h(".stack");
@@ -66,7 +68,7 @@ export function createScreen(first, remove) {
         ".stack.cards",
         [shared.draft, own.conflicts, own.questions, own.card, shared.precedents, participation.seatOffer],
         [beforeResult, record, own.notices, seatRequests, shared.plan],
-        [shared.grid, afterResult, nextSteps.element],
+        [shared.grid, offers.element, afterResult, nextSteps.element],
       ),
       debate.element,
       more,
@@ -86,7 +88,8 @@ export function createScreen(first, remove) {
     // Once it is in view, it stays there, so that sending a position does not make it vanish.
     if (position.element.parentElement !== afterResult)
       move(position.element, hasUnsentPosition(state) ? afterResult : folded);
-    for (const part of [shared, position, ballot, why, own, participation, debate, nextSteps]) part.update(state);
+    for (const part of [shared, position, offers, ballot, why, own, participation, debate, nextSteps])
+      part.update(state);
   };
   return { children, seatRequests, update };
 }

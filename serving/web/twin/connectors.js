@@ -13,6 +13,7 @@ import {
   submitButton,
   toast,
 } from "../lib/widgets.js";
+import { renderReleaseField } from "../privacy/releases.js";
 
 /**
  * The connector kinds. `exportHint` says how to get the same data as a file.
@@ -48,16 +49,18 @@ const PENDING_CONSENT = "google-consent";
 const getRedirectUri = () => location.origin + location.pathname;
 
 /**
- * @param {Session} me @param {Api.ConnectorOut[]} connectors @param {Action} reload
+ * @param {Session} me @param {Api.ConnectorOut[]} connectors @param {Api.ProjectSummary[]} projects @param {Action} reload
  */
-export const renderConnectors = (me, connectors, reload) =>
+export const renderConnectors = (me, connectors, projects, reload) =>
   actions(
     Object.entries(CONNECTORS).map(([kind, { title }]) =>
       button(title, () => {
         const { setup } = connectors.find((connector) => connector.kind === kind);
         if (setup.length) return explainSetup(me, kind, setup);
-        if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, reload);
-        return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);
+        if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, projects, reload);
+        return kind === "google_calendar"
+          ? openGoogleDialog(me, projects)
+          : openConnectDialog(me, kind, projects, reload);
       }),
     ),
   );
@@ -86,8 +89,8 @@ const explainSetup = (me, kind, steps) =>
     ),
   );
 
-/** @param {Session} me @param {string} kind @param {Action} reload */
-function openConnectDialog(me, kind, reload) {
+/** @param {Session} me @param {string} kind @param {Api.ProjectSummary[]} projects @param {Action} reload */
+function openConnectDialog(me, kind, projects, reload) {
   const { title, nameLabel, example } = CONNECTORS[kind];
   /** @param {Fields} data */
   const save = async (data) => {
@@ -96,7 +99,7 @@ function openConnectDialog(me, kind, reload) {
       uid: me.uid,
       kind,
       name: data.get("name").trim(),
-      body: { wanted },
+      body: { wanted, release_to: data.getAll("release_to") },
     });
     await reload();
   };
@@ -111,18 +114,24 @@ function openConnectDialog(me, kind, reload) {
         "A string session from the Telethon library. It gives this server full access to your account, and is never shown again.",
       ),
     renderExportHint(kind),
+    renderReleaseField(projects),
     submitButton("Connect"),
   );
 }
 
-/** @param {Session} me @param {string} kind @param {Action} reload */
-function openCalendarDialog(me, kind, reload) {
+/** @param {Session} me @param {string} kind @param {Api.ProjectSummary[]} projects @param {Action} reload */
+function openCalendarDialog(me, kind, projects, reload) {
   const { title, nameLabel, example } = CONNECTORS[kind];
   /** @param {Fields} data */
   const save = async (data) => {
-    const { name, ...given } = Object.fromEntries(data);
+    const { name, release_to: _, ...given } = Object.fromEntries(data);
     const wanted = data.has("write_back") ? { ...given, write_back: true } : given;
-    await put("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name: name.trim(), body: { wanted } });
+    await put("/people/{uid}/sources/{kind}/{name}", {
+      uid: me.uid,
+      kind,
+      name: name.trim(),
+      body: { wanted, release_to: data.getAll("release_to") },
+    });
     await reload();
   };
   const account =
@@ -144,12 +153,13 @@ function openCalendarDialog(me, kind, reload) {
       `${kind === "ical" ? "An iCal or webcal link" : "Your provider’s CalDAV address"}. It is never shown again.`,
     ),
     ...account,
+    renderReleaseField(projects),
     submitButton("Connect"),
   );
 }
 
-/** @param {Session} me */
-function openGoogleDialog(me) {
+/** @param {Session} me @param {Api.ProjectSummary[]} projects */
+function openGoogleDialog(me, projects) {
   /** @param {Fields} data */
   const start = async (data) => {
     const name = data.get("calendar").trim() || "primary";
@@ -161,7 +171,13 @@ function openGoogleDialog(me) {
     });
     sessionStorage.setItem(
       PENDING_CONSENT,
-      JSON.stringify({ uid: me.uid, name, ticket, state: new URL(url).searchParams.get("state") }),
+      JSON.stringify({
+        uid: me.uid,
+        name,
+        release_to: data.getAll("release_to"),
+        ticket,
+        state: new URL(url).searchParams.get("state"),
+      }),
     );
     location.assign(url);
   };
@@ -170,6 +186,7 @@ function openGoogleDialog(me) {
     start,
     h("p", "Google will ask whether Parley may view your events. Parley cannot change them."),
     field("Calendar ID", input("calendar", { autocapitalize: "none" }), "Leave it empty for your main calendar."),
+    renderReleaseField(projects),
     submitButton("Continue with Google"),
   );
 }
@@ -177,13 +194,18 @@ function openGoogleDialog(me) {
 /** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
 export async function completeGoogleConsent() {
   const params = new URLSearchParams(location.search);
-  const { uid, name, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
+  const { uid, name, release_to, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
   history.replaceState(null, "", `${getRedirectUri()}#/profile/sources`);
   if (!params.has("code"))
     throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
   const consent = { ticket, state, code: params.get("code") };
-  await put("/people/{uid}/sources/{kind}/{name}", { uid, kind: "google_calendar", name, body: { consent } });
+  await put("/people/{uid}/sources/{kind}/{name}", {
+    uid,
+    kind: "google_calendar",
+    name,
+    body: { consent, release_to },
+  });
   toast("Google Calendar is connected.");
 }

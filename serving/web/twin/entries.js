@@ -139,7 +139,7 @@ export function correctEntries(me, entries, reload) {
       entry.origin === "calendar" ? h("small", "To change it, change your calendar.") : renderChoices(entry),
       entry.value &&
         !entry.superseded && [
-          h("small", "Who may hear this:"),
+          h("small", "Who may hear this? A project does only if you allow its source there."),
           renderWording(me, { id: entry.id, text: entry.wording }, entry.audience, reload),
         ],
     );

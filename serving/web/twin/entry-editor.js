@@ -84,7 +84,11 @@ export async function editEntry(me, entry, onSaved, sentence) {
     fields,
     field("Where", project),
     field("Only for", occasion, "A kind of occasion, such as lunch or gifts. Leave it empty for all."),
-    field("Who may hear it", audience, "Usually the group hears a plain taste or view, and the mediator a hard limit."),
+    field(
+      "Who may hear it",
+      audience,
+      "Usually a plain taste or view is for the projects where you allow “What you told your twin”, and a hard limit for the mediator, an AI.",
+    ),
     field("In these words", wording, "If this is empty, they get the bare entry, without your reason."),
     h(
       "details",

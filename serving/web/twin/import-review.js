@@ -1,14 +1,14 @@
 // The review of an import: its questions, whose words were read, and what was learned, removed or skipped.
 
-import { patch, post } from "../lib/api.js";
+import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
-import { renderWording } from "../privacy/audiences.js";
+import { WHERE, renderReleaseForm } from "../privacy/releases.js";
 import { renderQuote } from "./evidence.js";
 
-/** @param {Session} me @param {Api.UploadReview} review @param {Action} reload */
-export function renderReview(me, review, reload) {
+/** @param {Session} me @param {Api.UploadReview} review @param {Api.ProjectSummary[]} projects @param {Action} reload */
+export function renderReview(me, review, projects, reload) {
   const { authorship, learned, totals, ended, replacements, skipped, failed } = review;
   /** @param {Api.ProfileEntryOut} entry */
   const renderEntry = (entry) => {
@@ -27,10 +27,6 @@ export function renderReview(me, review, reload) {
   const versions = replacements
     .filter(({ state }) => state !== "asked")
     .map((replacement) => renderReplacement(me, replacement, reload));
-  /** @param {Api.Source[]} wordings @param {string} audience */
-  const renderWordings = (wordings, audience) =>
-    wordings.map((wording) => renderWording(me, wording, audience, reload));
-  const release = () => post("/uploads/{id}/release", { id: review.upload_id }).then(reload);
   return [
     renderPart("Please answer", questions, 2),
     review.unread.length > 0 &&
@@ -40,12 +36,8 @@ export function renderReview(me, review, reload) {
       ),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), 10),
+    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
-    renderPart("The group may hear", renderWordings(review.group, "group"), 20),
-    renderPart("Only the mediator may hear", renderWordings(review.mediator, "mediator"), 20),
-    renderPart("May the group hear these?", renderWordings(review.releasable, "self"), 20),
-    review.releasable.length > 0 &&
-      actions(button("Let the group hear these", release), h("small", "No LLM has checked them, so read them first.")),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", versions),
     renderPart("Skipped", renderLines(skipped)),

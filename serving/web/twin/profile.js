@@ -1,4 +1,4 @@
-// The twin's page: limits and an account to confirm, what the group may hear, and the rest folded below.
+// The twin's page: limits and an account to confirm, what it could say, and the rest folded below.
 
 import { get, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";

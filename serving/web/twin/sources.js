@@ -18,9 +18,12 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { capitalise, formatDate, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { openReleases, renderReleaseField } from "../privacy/releases.js";
 import { describeCost, renderRereading, renderUsage } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 import { renderReview } from "./import-review.js";
+
+/** @typedef {Pick<Api.BodyUploadUploadPost, "project" | "release_to">} Consent */
 
 /** @type {Record<string, TagStyle>} */
 const STATES = {
@@ -43,6 +46,7 @@ const MAX_BATCH_BYTES = 100 * 1024 * 1024;
  * @param {AbortSignal} signal
  */
 export async function createSources(me, open, onChange, signal) {
+  const projects = await get("/people/{uid}/projects", { uid: me.uid });
   const status = h("span");
   const files = h(".stack");
   const connected = h("ul.rows");
@@ -70,7 +74,7 @@ export async function createSources(me, open, onChange, signal) {
     redraw(status, state, () => state && tag(state, "fair"));
     redraw(connected, connections, () => connections.map((connection) => renderConnection(me, connection, reload)));
     for (const upload of uploads) {
-      if (!rows.has(upload.upload_id)) rows.set(upload.upload_id, createUploadRow(me, upload, reload));
+      if (!rows.has(upload.upload_id)) rows.set(upload.upload_id, createUploadRow(me, upload, projects, reload));
       rows.get(upload.upload_id).showStatus(upload);
     }
     const ids = uploads.map(({ upload_id }) => upload_id);
@@ -91,21 +95,24 @@ export async function createSources(me, open, onChange, signal) {
     }
     return connectors;
   };
-  const [{ model }, projects, rereading, connectors] = await Promise.all([
-    get("/server"),
-    get("/people/{uid}/projects", { uid: me.uid }),
-    renderRereading(me, signal),
-    load(),
-  ]);
+  const [{ model }, rereading, connectors] = await Promise.all([get("/server"), renderRereading(me, signal), load()]);
   poll(load, () => (busy ? 1 : 10), signal);
   element.append(
     h(
       ".stack",
-      h("small", "Your twin learns only from what you wrote yourself. Nobody else sees a file unless you share it."),
+      h(
+        "small",
+        "Your twin learns only from what you wrote yourself. You choose in which projects it may speak from each source.",
+      ),
       !model && h("small", WITHOUT_LLM),
       rereading,
       renderDropZone(me, projects, load),
-      h("details", h("summary", "Connect a calendar, website or account"), renderConnectors(me, connectors, load)),
+      h(
+        "details",
+        h("summary", "Connect a calendar, website or account"),
+        renderConnectors(me, connectors, projects, load),
+      ),
+      projects.length > 0 && actions(button("Choose where your twin may speak", () => openReleases(me, reload))),
       connected,
       files,
     ),
@@ -126,15 +133,11 @@ function describeState(uploads, connections) {
 
 /** @param {Session} me @param {Api.ProjectSummary[]} projects @param {Action} reload */
 function renderDropZone(me, projects, reload) {
-  const audience = select("project", [
-    ["", "My twin only"],
-    ...projects.map(({ id, title }) => [id, `Also the members of ${title}`]),
-  ]);
   const sending = h(".stack");
-  /** @param {File[]} files @param {string} project */
-  const sendBatch = async (files, project) => {
+  /** @param {File[]} files @param {Consent} consent */
+  const sendBatch = async (files, consent) => {
     /** @type {Api.BodyUploadUploadPost} */
-    const body = { person: me.uid, project, files };
+    const body = { person: me.uid, ...consent, files };
     const progress = h("progress", { value: 0 });
     const row = sending.appendChild(field(`Sending ${nameFiles(files)}`, progress));
     await upload("/upload", { body }, (share) => (progress.value = share)).then(
@@ -143,10 +146,14 @@ function renderDropZone(me, projects, reload) {
     );
     await reload();
   };
-  /** @param {FileList} entry @param {string} project */
-  const send = async ([...files], project = audience.value) => {
+  /** @param {FileList} chosen */
+  const send = ([...files]) => {
     picker.value = "";
-    for (const batch of splitBatches(files)) await sendBatch(batch, project);
+    /** @param {Consent} consent */
+    const sendAll = async (consent) => {
+      for (const batch of splitBatches(files)) await sendBatch(batch, consent);
+    };
+    return files.length && projects.length ? askConsent(files, projects, sendAll) : sendAll({});
   };
   /** @param {DragEvent & { currentTarget: Element }} event */
   const drag = (event) => {
@@ -161,7 +168,6 @@ function renderDropZone(me, projects, reload) {
     onchange: () => send(picker.files),
   });
   return [
-    projects.length > 0 && field("Who may read the next files", audience),
     h(
       "label.drop",
       { ondragover: drag, ondragleave: drag, ondrop: drag },
@@ -171,6 +177,33 @@ function renderDropZone(me, projects, reload) {
     ),
     sending,
   ];
+}
+
+/**
+ * Ask where the twin may speak from new files, or with which project to share their text instead.
+ * @param {File[]} files @param {Api.ProjectSummary[]} projects @param {(consent: Consent) => unknown} send
+ */
+function askConsent(files, projects, send) {
+  const releases = renderReleaseField(projects);
+  const onchange = () => {
+    releases.disabled = Boolean(sharing.value);
+    releases.hidden = releases.disabled;
+  };
+  const sharing = select("project", [["", "No project"], ...projects.map(({ id, title }) => [id, title])], {
+    onchange,
+  });
+  /** @param {Fields} data */
+  const start = (data) => {
+    send({ project: data.get("project"), release_to: data.getAll("release_to") }); // The page shows its progress.
+  };
+  const effect = "Its members and planners can read the text itself, and your twin speaks from it only there.";
+  openFormDialog(
+    `Upload ${nameFiles(files)}`,
+    start,
+    releases,
+    h("details", h("summary", "Share the text itself instead"), field("Share it with", sharing, effect)),
+    submitButton("Upload"),
+  );
 }
 
 /**
@@ -196,9 +229,9 @@ const nameFiles = (files) =>
 
 /**
  * An upload with its review. Each part is redrawn alone, so that progress elsewhere does not reset a form.
- * @param {Session} me @param {Api.UploadStatus} status @param {Action} reload
+ * @param {Session} me @param {Api.UploadStatus} status @param {Api.ProjectSummary[]} projects @param {Action} reload
  */
-function createUploadRow(me, { upload_id: id, files }, reload) {
+function createUploadRow(me, { upload_id: id, files }, projects, reload) {
   const header = h(".part");
   const body = h(".stack");
   const usage = h(".part");
@@ -224,7 +257,7 @@ function createUploadRow(me, { upload_id: id, files }, reload) {
         redraw(body, error.message, () => h("p.error", `The review could not be loaded. ${error.message}`));
         throw error;
       });
-      redraw(body, review, () => renderReview(me, review, reload));
+      redraw(body, review, () => renderReview(me, review, projects, reload));
     },
   };
 }
@@ -257,7 +290,7 @@ function describeProgress({ stage, seconds_left, tokens_left, cost_left }) {
 }
 
 /** @param {Session} me @param {Api.ConnectionOut} connection @param {Action} reload */
-function renderConnection(me, { kind, name, polled_at, reason }, reload) {
+function renderConnection(me, { kind, name, source, polled_at, reason }, reload) {
   const disconnect = () =>
     openFormDialog(
       `Disconnect ${name}?`,
@@ -284,6 +317,7 @@ function renderConnection(me, { kind, name, polled_at, reason }, reload) {
           toast("Sync started."),
         ),
       ),
+      quietButton("Choose projects", () => openReleases(me, reload, source)),
       quietButton("Disconnect", disconnect),
     ),
   );

@@ -14,6 +14,7 @@ CHAT = (
 
 def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("pia-review")
+    client.create_project("pia-crew", uid)
     client.upload(uid, {"WhatsApp Chat.txt": CHAT})
     tab.open_as(uid, f"{server.url}/#/profile/sources")
     tab.page.get_by_label("Ben Holt").check()
@@ -27,8 +28,12 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     expect(limits).to_contain_text("I am allergic to celery.")
     expect(limits).not_to_contain_text("peanuts")
     tab.check_layout("import-review")
-    tab.press("Let the group hear these")
-    expect(tab.page.get_by_role("group", name="The group may hear")).to_contain_text("I love sailing.")
+    source = tab.page.get_by_role("group", name="WhatsApp Chat.txt")
+    expect(source).to_contain_text("I love sailing.")
+    source.get_by_role("checkbox").check()
+    tab.press("Save")
+    tab.expect_text("Saved.")
+    assert client.api.list_releases(uid)[-1].released_to == ["pia-crew"]
     tab.press("Undo import")
     tab.press("Undo and erase")
     expect(tab.item("WhatsApp Chat.txt")).to_have_count(0)

@@ -295,17 +295,22 @@ def test_ratings_and_choices_teach_the_twin(deployment: Deployment, tab: Tab) ->
 
 def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab: Tab) -> None:
     cal = deployment.register("cal")
+    cal.create_project("cal-club", "cal")
     deployment.sign_in(tab, "cal", "profile/sources")
     tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("CalDAV")
     for name, value in {"name": "Home", "url": "https://10.0.0.1/", "username": "cal", "password": "hidden"}.items():
         tab.page.get_by_role("dialog").locator(f"[name={name}]").fill(value)
     tab.page.get_by_label("Write my decisions").check()
+    tab.page.get_by_role("group", name="Where may your twin speak").get_by_role("checkbox").check()
     tab.check_layout("caldav")
     tab.press("Connect")
     tab.expect_text("private network")
     (connection,) = cal.http.get("/people/cal/ingestion").json()["connections"]
     assert connection["wanted"] == {"name": "Home", "username": "cal", "calendar": "", "write_back": True}
+
+    tab.press("Choose projects")
+    expect(tab.page.get_by_role("group", name="Home").get_by_role("checkbox")).to_be_checked()
 
 
 def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: Tab) -> None:

@@ -112,7 +112,7 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
         elif name == "knowledge":
             tab.page.get_by_label("Can it be chosen?").select_option(label="No: closed or sold out")
         elif name == "offer":
-            tab.page.get_by_label("Who may hear it").select_option(label="The group")
+            tab.page.get_by_label("Who may hear it").select_option(label="Allowed projects")
             tab.type("In these words", "I have three free seats.")
             tab.check_layout("offer-editor")
         save_entry(tab, REQUIRED_FIELDS[name])

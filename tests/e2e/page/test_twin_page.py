@@ -28,6 +28,8 @@ def measure_height(tab: Tab) -> int:
 def import_files(tab: Tab, files: list[Path]) -> None:
     tab.press("Give it a file")
     tab.page.get_by_label("Choose files").set_input_files(files)
+    tab.check_layout("upload")
+    tab.press("Upload")
     expect(tab.page.get_by_role("button", name="Undo import")).to_have_count(len(files))
     expect(tab.page.get_by_text("still reading")).to_have_count(0)
 
@@ -64,7 +66,7 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
     tab.press("Yes, that\u2019s me")
     tab.expect_text("Your twin asks again when this changes.")
     stored = {entry.description: (entry.status, entry.audience) for entry in client.api.get_profile(uid).entries}
-    assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "self")}
+    assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "group")}
 
     client.ask(uid, "I am vegan.")
     tab.page.reload()

@@ -1,0 +1,165 @@
+// Releases: where a twin may speak from each of its person's sources.
+
+import { get, patch } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
+import { formatNumber } from "../lib/format.js";
+import { checkbox, fold, form, openDialog, submitButton, toast } from "../lib/widgets.js";
+
+/**
+ * @typedef {{ id: string, title: string }} Project
+ * @typedef {{ source: string, project: string, isReleased: boolean }} Change
+ */
+
+export const WHERE = "Where may your twin speak from it?";
+export const LISTENERS = "members, planners and guests";
+export const UNRELEASED =
+  "still counts in your sealed ballots, and the mediator, an AI, may be told its limits and relevant wishes in confidence, without your reasons.";
+const EFFECT = `There, ${LISTENERS} may hear what your twin learned from it, or from a newer version. Elsewhere it ${UNRELEASED}`;
+const PAGE_SIZE = 100;
+const VISIBLE_SOURCES = 5;
+
+/**
+ * Load all sources, as they stand in the person's projects or in one `room`.
+ * @param {{ uid?: string }} me @param {string} [room]
+ */
+export async function loadReleases(me, room) {
+  /** @type {Api.SourceRelease[]} */
+  const releases = [];
+  for (;;) {
+    const page = await get("/people/{uid}/releases", { uid: me.uid, room, limit: PAGE_SIZE, offset: releases.length });
+    releases.push(...page);
+    if (page.length < PAGE_SIZE) return releases;
+  }
+}
+
+/** @param {Session} me @param {Change[]} changes */
+export async function saveReleases(me, changes) {
+  for (const { source, project, isReleased } of changes)
+    await patch("/people/{uid}/releases/{source}", {
+      uid: me.uid,
+      source,
+      body: { projects: { [project]: isReleased } },
+    });
+}
+
+/**
+ * A source's name, a few things that could be said from it, and the `choices` about it.
+ * @param {Api.SourceRelease} release @param {Child} choices
+ */
+export function renderSource({ name, entries, examples }, choices) {
+  const further = entries - examples.length;
+  return h(
+    "fieldset.release",
+    h("legend", name),
+    h(
+      "ul",
+      examples.map((example) => h("li", h("q", { dir: "auto" }, example))),
+    ),
+    further > 0 && h("small", `and ${formatNumber(further)} more`),
+    !entries && h("small", "Nothing to say from it yet."),
+    choices,
+  );
+}
+
+/**
+ * Sources with one box for each project. Return the `element`, and `listChanges()` for what the person has changed.
+ * @param {Api.SourceRelease[]} releases @param {Project[]} projects
+ */
+export function createReleases(releases, projects) {
+  /** @type {Map<HTMLElement, Change>} */
+  const changes = new Map();
+  /** @param {Api.SourceRelease} release @param {Project} project */
+  const renderBox = ({ source, released_to, partly_released_to }, { id, title }) => {
+    const wasReleased = released_to.includes(id);
+    const wasPartial = partly_released_to.includes(id);
+    /** @param {ControlEvent} event */
+    const onchange = ({ target }) => {
+      if (target.checked === wasReleased && !wasPartial) changes.delete(target);
+      else changes.set(target, { source, project: id, isReleased: target.checked });
+    };
+    const label = h("span", title, wasPartial && h("small", "So far only in part"));
+    const box = checkbox(label, { checked: wasReleased, onchange });
+    box.querySelector("input").indeterminate = wasPartial;
+    return box;
+  };
+  const sources = releases.map((release) =>
+    renderSource(
+      release,
+      projects.map((project) => renderBox(release, project)),
+    ),
+  );
+  return { element: h(".stack", fold(sources, VISIBLE_SOURCES)), listChanges: () => [...changes.values()] };
+}
+
+/**
+ * A form that releases sources or takes them back. Its button appears with the first change.
+ * @param {Session} me @param {Api.SourceRelease[]} releases @param {Project[]} projects @param {Action} onSaved
+ */
+export function renderReleaseForm(me, releases, projects, onSaved) {
+  const { element, listChanges } = createReleases(releases, projects);
+  if (!projects.length) return h(".stack", element, h("small", "You choose that when you join a project."));
+
+  const warning = h("small", "Taking it back also hides what your twin wrote from it in that project’s rooms.");
+  const footer = h(".stack", { hidden: true }, warning, submitButton("Save"));
+  element.addEventListener("change", () => {
+    footer.hidden = false;
+    warning.hidden = listChanges().every(({ isReleased }) => isReleased);
+  });
+  const save = async () => {
+    await saveReleases(me, listChanges());
+    toast("Saved.");
+    await onSaved();
+  };
+  return form(save, element, h("small", EFFECT), footer);
+}
+
+/**
+ * That form in a dialog, for all sources or `only` the one with this ID.
+ * @param {Session} me @param {Action} reload @param {string} [only]
+ */
+export async function openReleases(me, reload, only) {
+  const [all, projects] = await Promise.all([loadReleases(me), get("/people/{uid}/projects", { uid: me.uid })]);
+  const releases = all.filter(({ source }) => !only || source === only);
+  const finish = async () => {
+    await reload();
+    dialog.close();
+  };
+  const title = only ? WHERE : "Where may your twin speak from each source?";
+  const dialog = openDialog(title, renderReleaseForm(me, releases, projects, finish));
+}
+
+/**
+ * The inbox's question about one source, which fills itself. Saving it unchanged answers it too.
+ * @param {Api.Question} question @param {Action} onAnswered
+ */
+export function renderReleaseQuestion({ id, person: uid }, onAnswered) {
+  const source = id.split(":").at(-1);
+  const body = h("div");
+  Promise.all([loadReleases({ uid }), get("/people/{uid}/projects", { uid })]).then(([releases, memberships]) => {
+    const { element, listChanges } = createReleases(
+      releases.filter((release) => release.source === source),
+      memberships,
+    );
+    const save = async () => {
+      const projects = Object.fromEntries(listChanges().map(({ project, isReleased }) => [project, isReleased]));
+      await patch("/people/{uid}/releases/{source}", { uid, source, body: { projects } });
+      await onAnswered();
+    };
+    fill(body, form(save, element, h("small", EFFECT), submitButton("Save")));
+  });
+  return body;
+}
+
+/**
+ * The field `release_to` of a form for a new source, which has no examples yet.
+ * @param {Project[]} projects
+ */
+export const renderReleaseField = (projects) =>
+  projects.length > 0 &&
+  h(
+    "fieldset",
+    h("legend", WHERE),
+    projects.map(({ id, title }) => checkbox(title, { name: "release_to", value: id })),
+    h("small", EFFECT),
+    h("small", "You can also choose later, once you see what it could say."),
+  );
