@@ -19,9 +19,8 @@ from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
-from parley.profile.tastes import Leaning
 from parley.profile.values import ProfileValue
-from parley.profile.wording import word_statement
+from parley.profile.wording import is_worded_plainly
 from parley.profile.work import Capacity, Skill
 from parley.records import Value
 from parley.rooms.debate import Source, SpeakingMode
@@ -108,12 +107,8 @@ async def write_brief(
 
 
 def _present_entry(entry: ProfileEntry) -> BriefEntry:
-    """Convert an entry for a brief: its wording, and its typed value only if that reveals no more.
-
-    The free text of a value may hold what the wording leaves out.
-    """
-    is_plain = isinstance(entry.value, Leaning | Skill) and entry.wording == word_statement(entry, "UTC")
-    value = entry.value if is_plain or isinstance(entry.value, Capacity) else None
+    """Convert an entry for a brief: its wording, and its typed value only if that reveals no more."""
+    value = entry.value if is_worded_plainly(entry) or isinstance(entry.value, Capacity) else None
     return BriefEntry(id=entry.id, words=entry.wording, value=value)
 
 

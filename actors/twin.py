@@ -7,6 +7,8 @@ from dataclasses import replace
 from typing import Self
 
 from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
+from actors.chat.retrieval import RetrievalRequest
+from actors.chat.sayable import select_sayable
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
@@ -129,7 +131,11 @@ class Twin:
         """Answer one message, and journal the answer with its cost and with the changes that the message asks for."""
         costs: list[Cost] = []
         with collect_costs(costs):
-            answer, changes = await self._chat.answer(message)
+            search = await self._chat.plan_search(message)
+            if search.projects:
+                answer, changes = await self._answer_member(message, search, sorted(search.projects))
+            else:
+                answer, changes = await self._chat.answer(message, search)
         recorded = await self.memory.recorder.report(str(message.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
 
@@ -140,6 +146,25 @@ class Twin:
             await self.memory.commit([answered], message.transaction_id)
         self._fold.state.unanswered.pop(answered.key, None)  # In an imported journal, the answer may come first.
         return answer
+
+    async def _answer_member(
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, projects: Sequence[str]
+    ) -> tuple[Answer, Sequence[NewEvent]]:
+        """Answer somebody who has these `projects` in common with the person as an inquiry there, and log it.
+
+        A message that names one of them is answered for that one alone.
+        """
+        sent = message.event
+        projects = [project for project in projects if project == sent.project] or projects
+        policies = [await self.editor.load_policy(project) for project in projects]
+        sayable = await select_sayable(policies, sent.content, self._similarity)
+        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable))
+
+        said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
+        ids = {source.id for source in said}
+        allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
+        await self._log_briefing(allowing.project, said, sent.content, (sent.sender,))
+        return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""

@@ -111,17 +111,22 @@ class TwinChat:
         self._memory = memory
         self._retrieval = memory.retrieval
 
-    async def answer(self, message: StoredEvent[MessageSent]) -> tuple[Answer, Sequence[NewEvent]]:
+    async def answer(
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest
+    ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a message of the owner or of a guest, and stream the text on its channel.
 
         What the message states is recorded after an LLM's answer, and before anything that depends on it.
+
+        Args:
+            search: From `plan_search`. It says what the sender may see.
 
         Returns:
             The answer, and the events that must be committed with it.
         """
         is_owner = message.event.sender == self._principal.uid
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
-        exchange = await self._gather_evidence(message, is_owner=is_owner)
+        exchange = await self._gather_evidence(message, search, is_owner=is_owner)
 
         reply = await self._generate_reply(exchange)
         exchange.answer = _convert_reply(reply, exchange.found)
@@ -140,11 +145,12 @@ class TwinChat:
             await self._add_warnings(exchange, stated, was_importing=was_importing)
         return exchange.answer, exchange.events
 
-    async def _gather_evidence(self, message: StoredEvent[MessageSent], *, is_owner: bool) -> _Exchange:
+    async def _gather_evidence(
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, *, is_owner: bool
+    ) -> _Exchange:
         """Start an exchange with all that its answer may rest on. Offline, the owner's statement needs no search."""
         sent = message.event
         fold = self._memory.fold
-        search = await self._plan_search(message)
 
         fresh: list[Memory] = []
         if self._dependencies.model or sent.tool or not is_owner or needs_search(sent.content, fold.name):
@@ -270,7 +276,7 @@ class TwinChat:
             abstained=not (is_answer and cites_own_words),
         )
 
-    async def _plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
+    async def plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
         """Build the search for a message. A guest's is confined to the projects that they share with the owner."""
         sent = message.event
         projects = None

@@ -12,6 +12,7 @@ from math import sumprod
 
 from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
+from actors.chat.sayable import Sayable
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
@@ -52,6 +53,7 @@ class RetrievalRequest:
         asker: Its sender.
         projects: The projects that a guest shares with the owner. None for the owner.
         wide: Also retrieve the text around the best memories, which is everything if there is little, and votes.
+        sayable: What the twin may tell a guest, beside the texts that those projects have anyway.
     """
 
     text: str
@@ -60,6 +62,7 @@ class RetrievalRequest:
     asker: str
     projects: frozenset[str] | None = None
     wide: bool = False
+    sayable: Sayable = field(default_factory=Sayable)
 
     def allows(self, memory: Memory) -> bool:
         """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""

@@ -35,13 +35,18 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         fold: The folded journal of the twin's person, which gives their profile and writing style.
     """
     view = _View(fold, search.projects)
-    ranked = dict.fromkeys([*(fact.evidence_id for fact in found.facts), *(text.id for text in found.evidence)])
+    shown = {entry.id for entry in view.profile.entries}
+    entries = [entry for entry in search.sayable.entries if entry.id not in shown]
+    wordings = [ChatPassage(evidence=wording) for wording in search.sayable.passages if wording.id not in shown]
+
+    ranked = dict.fromkeys(fact.evidence_id for fact in found.facts)
+    ranked |= dict.fromkeys(cited.id for cited in (*found.evidence, *entries))
     return AnswerRequest(
         message=search.text,
         asker=search.asker,
-        profile=view.profile,
+        profile=view.profile.replace(entries=[*view.profile.entries, *entries]),
         now=now,
-        passages=view.build_passages(found),
+        passages=[*wordings, *view.build_passages(found)],
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         history=view.build_history(found.turns),

@@ -48,6 +48,14 @@ def word_statement(statement: Statement, timezone: str) -> str:
     return f"{text}.{_IMPORTANCE[value.importance] if value.importance else ''}"
 
 
+def is_worded_plainly(statement: Statement) -> bool:
+    """Return whether it is a taste, opinion or skill in code's wording, so that its value says no more than that.
+
+    The free text of any other value may hold what the wording leaves out.
+    """
+    return isinstance(statement.value, Leaning | Skill) and statement.wording == word_statement(statement, "UTC")
+
+
 def _word_without_free_text(limit: TextLimit | Conditional) -> str:
     """Word a limit in the first person, without its free text.
 

@@ -1,0 +1,58 @@
+"""What a twin may tell a member who asks it: the same wordings as in a brief, and nothing of where they come from."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from actors.matching.similarity import SimilarityService
+from actors.profile.disclosure import DisclosurePolicy
+from parley.errors import RetrievalError
+from parley.profile.entries import ProfileEntry
+from parley.profile.wording import is_worded_plainly
+from parley.records import Evidence
+
+_MAX_WORDINGS = 30
+
+
+class Sayable(NamedTuple):
+    """The wordings that bear most on a member's question, best first.
+
+    Attributes:
+        entries: Those whose typed value says no more than they do.
+        passages: The others.
+    """
+
+    entries: Sequence[ProfileEntry] = ()
+    passages: Sequence[Evidence] = ()
+
+
+async def select_sayable(policies: Sequence[DisclosurePolicy], question: str, similarity: SimilarityService) -> Sayable:
+    """Choose what any of these projects may hear, closest to a question first. Without the embedder, the newest."""
+    by_wording = {entry.wording: entry for policy in policies for entry in policy.list_sayable()}
+    wordings = list(reversed(by_wording))
+    with suppress(RetrievalError):
+        [cosines] = await similarity.compare([question], wordings)
+        wordings = [wordings[index] for index in (-cosines).argsort(kind="stable")]
+
+    entries: list[ProfileEntry] = []
+    passages: list[Evidence] = []
+    for wording in wordings[:_MAX_WORDINGS]:
+        entry = by_wording[wording]
+        if is_worded_plainly(entry) and not (entry.is_narrow or entry.begins_later):
+            entries.append(_strip_origin(entry))
+        else:
+            passages.append(Evidence(id=entry.id, source="preference", quote=wording, whose="own"))
+    return Sayable(entries, passages)
+
+
+def _strip_origin(entry: ProfileEntry) -> ProfileEntry:
+    """Return an entry that quotes its wording, and shows no file, sentence, reason or date."""
+    return ProfileEntry(
+        id=entry.id,
+        value=entry.value,
+        quote=entry.wording,
+        origin=entry.origin,
+        stated_at=entry.stated_at,
+        valid_from=entry.stated_at,
+        dated_by="upload",
+    )
