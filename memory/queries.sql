@@ -917,6 +917,7 @@ WITH topics AS (
     SELECT id FROM related
     UNION SELECT (SELECT id FROM event WHERE id = named::uuid AND kind = 'preference_stated')
           FROM related, jsonb_array_elements_text(payload -> 'ids') AS named
+    UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'restrictions_kept'
     UNION SELECT id FROM event WHERE %(all_topics)s AND stream = %(stream)s AND kind = 'preference_stated'
     UNION SELECT id FROM event
           WHERE stream = %(stream)s AND kind = 'preference_stated' AND file_of(payload) = ANY(%(files)s::text[])

@@ -12,8 +12,8 @@ from ingestion.events.chunking import find_provenance
 from ingestion.events.upload import build_event
 from ingestion.events.versions import hash_parts
 from parley.events.imports import NEVER, TextImported
-from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
-from parley.journal import NewEvent, StoredEvent
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, RestrictionsKept, Retracted
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.claims import fingerprint_claim, identify_claim
 from parley.profile.entries import Correction, DatedBy, Statement
 from parley.profile.extraction import Author, ExtractedStatement, SourceText
@@ -34,6 +34,7 @@ class ClaimHistory:
         self._corrected: dict[str, Statement] = {}  # by journal ID
         self._requests: dict[str, StoredEvent[Forgotten]] = {}
         self._discarded: set[str] = set()
+        self._restrictions = [kept.restrictions for kept in select_events(events, RestrictionsKept)]
         for stored in events:
             self._apply(stored)
 
@@ -244,6 +245,9 @@ class ClaimHistory:
         since = _get_known_time(statement.stated_at, statement.dated_by)
         if statement.is_dated and not unchanged:
             since = statement.stated_at
+        if not any(entry.correction and entry.correction.change == "group" for entry in known):  # That lifts them.
+            for restrictions in self._restrictions:
+                statement = restrictions.apply(statement)
         statement = statement.inherit_privacy(entry for entry in known if entry.correction and entry.confidential)
 
         last = max(reversed(known), key=self._find_correction_time, default=None)

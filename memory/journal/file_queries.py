@@ -38,8 +38,8 @@ class FileQueries:
     ) -> list[StoredEvent]:
         """Return the earlier events against which newly extracted statements are checked, oldest first.
 
-        These are all events that hide a sentence, those that the arguments select, and their corrections and
-        retractions.
+        These are all events that hide or restrict a sentence, those that the arguments select, and their corrections
+        and retractions.
 
         Args:
             found: Earlier statements on their topics are included. A secret with an end can concern any topic.

@@ -12,6 +12,7 @@ from parley.profile.calendars import Booking
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Statement
 from parley.profile.extraction import Caution
+from parley.profile.restrictions import Restrictions
 from parley.profile.value_summary import ValueStatement
 from parley.records import Value
 from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
@@ -154,6 +155,13 @@ class Forgotten(Event):
         return self.awaits_erasure and bool(self.restorable or self.silenced)
 
 
+class RestrictionsKept(Event):
+    """Files were erased of which the person had restricted entries. Later imports follow these `restrictions`."""
+
+    kind: Literal["restrictions_kept"] = "restrictions_kept"
+    restrictions: Restrictions
+
+
 class Confided(Event):
     """The chat message of this event's transaction was told in confidence, as a neighbouring message says.
 
@@ -293,6 +301,7 @@ TwinEvent = (
     | Corrected
     | Retracted
     | Forgotten
+    | RestrictionsKept
     | Confided
     | UnreadDismissed
     | ValuesWritten

@@ -23,6 +23,7 @@ from parley.events.twin import (
     Corrected,
     Forgotten,
     PreferenceStated,
+    RestrictionsKept,
     ResultRemembered,
     Retracted,
     TimeBooked,
@@ -32,6 +33,8 @@ from parley.identity import parse_owner, project_address, room_address, twin_add
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
+from parley.profile.entries import Statement
+from parley.profile.restrictions import Restrictions
 from parley.profile.withheld import fingerprint_texts
 from serving.erasure.dependents import (
     blank_answer,
@@ -63,6 +66,7 @@ _KEPT_OF_PERSON = (
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _KEPT_AS_HASH = "A hash of each sentence and entry, so that it is left out if you import its file again."
+_KEPT_RESTRICTED = "A hash of each entry that you had restricted, so that it stays so if you import it again."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
@@ -331,8 +335,24 @@ class JournalErasure:
         events = await rewrite.find_file_events(person, set(files) - set(kept), transactions=transactions)
         incomplete = {*overlapping, *inherited, *await rewrite.fetch_ids("files_of_events", ids=events)}
         await _restore_replaced(rewrite, person, events)
+        await self._keep_restrictions(set(events))
         await rewrite.blank(events)
         await rewrite.reingest_files(person, [file for file in incomplete if await self._originals.has(file)])
+
+    async def _keep_restrictions(self, erased: set[str]) -> None:
+        """Journal how the person has restricted the entries that are about to be `erased`, given by ID."""
+        rewrite = self._rewrite
+        corrected: dict[str, Statement] = {}
+        for correction in select_events(await rewrite.fetch_events("corrections_of", ids=list(erased)), Corrected):
+            corrected |= {id: statement for id, statement in correction.statements.items() if id in erased}
+
+        if restrictions := Restrictions.collect(corrected.values()):
+            event = RestrictionsKept(restrictions=restrictions)
+            key = f"restrictions:{rewrite.transaction_id}"
+            await rewrite.append(
+                NewEvent(stream=twin_address(self._person), key=key, occurred_at=self._now, event=event)
+            )
+            self.remains.append(_KEPT_RESTRICTED)
 
     async def _drop_files(self, uploads: list[str]) -> list[str]:
         """Delete the uploads' rows, and note their stored files for later deletion.
