@@ -59,7 +59,7 @@ def overview(team: Team) -> None:
     for name in (
         "get_server", "get_me", "get_health", "get_person", "get_project", "list_projects",
         "list_questions", "list_notices", "list_disclosures", "get_disclosure", "list_context", "list_memories",
-        "list_sessions", "get_ingestion_status", "list_models",
+        "list_sessions", "get_ingestion_status", "list_models", "list_releases",
     ):  # fmt: skip
         team.visit(name)
 
@@ -115,6 +115,8 @@ def debate(team: Team) -> None:
 
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)
+    team.visit("list_releases: in a room", room=room)
+    team.visit("release_in_room", id=room, source="told")
     team.visit("send_position", id=room, text="Pizza is easy to share.")
     team.visit("correct_note", id=room, text="Anything quick will do.")
     team.visit("withdraw_room_message", id=room, message=comment["id"])
@@ -192,6 +194,7 @@ def imports(team: Team) -> None:
     upload = team.visit("upload", person=ANA, files={"files": (f"{word}.md", new)})["upload_id"]
     team.visit("get_upload", id=upload)
     team.visit("get_upload: review", id=upload, review=True)
+    team.visit("change_release", source=upload, projects={PROJECT: True})
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
     team.visit("change_document: replaces", sha256=sha256(new).hexdigest(), replaces={sha256(old).hexdigest(): True})
 

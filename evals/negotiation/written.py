@@ -24,6 +24,7 @@ from parley.client.models import RoomState
 from parley.cost import Cost
 from parley.records import Value
 from parley.settings.model_choice import NO_LLM
+from scenarios.demo.consent import release_all
 from scenarios.reporting import Figures, Progress
 
 ROOMS = Path(__file__).with_name("written_rooms")
@@ -119,6 +120,7 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
         for name in room.people:
             choice = "show_me_first" if name in room.secret else "speak_for_me"
             server.api.change_disclosure(room.get_uid(name), f"{room.id}-{mode}", mode=choice)
+            release_all(server.api, room.get_uid(name), f"{room.id}-{mode}")
 
     server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
     return [_decide(server, room, mode, has_unread=has_unread) for mode in _MODES]

@@ -29,7 +29,7 @@ from evals.understanding.judging import (
 )
 from evals.understanding.world import Person, Question, Room, Secret, World, read_world
 from parley.client.models import ChatOut, IssueRequest
-from scenarios.demo.consent import opt_in
+from scenarios.demo.consent import opt_in, release_all
 from scenarios.reporting import Figures, Progress
 
 WORLDS = Path(__file__).with_name("worlds")
@@ -142,11 +142,11 @@ class _WorldRun:
     def check_rooms(self) -> list[CheckResult]:
         """Hold the world's rooms, and check their results.
 
-        Without an LLM to judge audiences, everybody releases their statements first.
+        Everybody releases their files first. Without an LLM to judge audiences, they also widen those.
         """
-        if self._server.api.get_server().model is None:
-            for person in self._world.people:
-                opt_in(self._server.api, person.id, "world")
+        allow = release_all if self._server.api.get_server().model else opt_in
+        for person in self._world.people:
+            allow(self._server.api, person.id, "world")
         return self._run_checks(self._check_room, self._world.rooms)
 
     def _run_checks[T](self, judge: Callable[[T], Iterator[CheckResult]], cases: Sequence[T]) -> list[CheckResult]:

@@ -14,6 +14,7 @@ from evals.temporary_server import temporary_server
 from parley.client.models import RoomState
 from parley.rooms.debate import SpeakingMode
 from parley.settings import Settings
+from scenarios.demo.consent import release_all
 
 _CHARACTERS_PER_TOKEN = 4
 
@@ -85,6 +86,7 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
         uploads = {person: server.upload(person, dispute.read_files(person)) for person in members}
         for person, upload in uploads.items():
             server.wait_for_upload(upload)
+            release_all(api, person, "dispute")
             api.change_disclosure(person, "dispute", mode=mode)
         server.wait_for_projections()
 
