@@ -126,7 +126,9 @@ class SourceState(BaseModel):
         first, *others = [self._find_latest([file, *self.holders.get(file, ())]) for file in earlier]
         for project, choice in first.items():
             if all(project in choices and choices[project].is_released for choices in (first, *others)):
-                self.choices.setdefault(newer, {}).setdefault(project, choice)
+                own = self.choices.setdefault(newer, {})
+                if own.get(project, choice).version <= choice.version:
+                    own[project] = choice
 
     def _disinherit(self, file: str) -> None:
         """Take back the releases that a file had only as a newer version."""

@@ -88,7 +88,8 @@ def test_review_offers_no_secret_and_marks_a_letter_from_somebody_else(
         (tmp_path / name).write_text(text)
     client.api.change_disclosure(uid, "review", mode="speak_for_me")
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
-    assert "--release\n  I love tea.\nNot understood" in output
+    assert "What your twin could say\n" in output
+    assert "  I love tea.\n  Released to no project." in output
     assert "Loves tea: " in output
     assert "Loves karaoke: " in output
     assert "  letter.txt: Nothing was read as your words." in output
@@ -156,5 +157,7 @@ def test_a_terminal_asks_until_the_answer_is_valid(
     monkeypatch.setattr("sys.stdin", StringIO("7\n2\n"))
     assert "2. Skipper" in shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert client.list_preferences(uid) == ["like sailing"]
-    released = shell(f"parley import {tmp_path} --person {uid} --release --url {server.url}")
-    assert "The group may hear\n  I love sailing." in released
+    project = client.create_project(f"{uid}-crew", uid)
+    released = shell(f"parley import {tmp_path} --person {uid} --release-to {project} --url {server.url}")
+    assert "What your twin could say\n  I love sailing." in released
+    assert f"Released to: {project}." in released

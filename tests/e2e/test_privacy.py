@@ -13,6 +13,7 @@ from zipfile import ZipFile
 import pytest
 
 from parley.profile.base import Audience
+from scenarios.demo.consent import release_all
 from serving.auth.tokens import issue_local_token
 from tests.e2e import stores
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
@@ -63,8 +64,15 @@ class Club:
         self.ana.api.correct_entry(self.uid("ana"), self.find_entry(words), change=audience)
 
     def speak_of(self, words: str) -> None:
+        """Let Ana's twin speak of the entry with these words, and of no other that it keeps back now."""
+        ana = self.uid("ana")
         self.allow(mode="speak_for_me")
+        said = {self.find_entry(words), *(entry.id for entry in self.ana.api.get_disclosure(ana, self.project).group)}
+        for entry in self.ana.api.get_profile(ana).entries:
+            if entry.audience == "group" and entry.id not in said:
+                self.ana.api.correct_entry(ana, entry.id, change="self")
         self.set_audience(words, "group")
+        release_all(self.ana.api, ana, self.project)
 
     def find_entry(self, words: str) -> str:
         return next(
@@ -563,12 +571,10 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
         upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
         review = club.ana.api.get_upload(upload, review=True).review
-        texts = [[entry.text for entry in part] for part in (review.group, review.mediator, review.releasable)]
-        assert texts == [[], ["I cannot have any egg."], ["I love pizza."]]
-        assert_problem(club.ben.http.post(f"/uploads/{upload}/release"), 403)
-        for _ in range(2):
-            club.ana.api.release_upload(upload)
-            released = club.ana.api.get_upload(upload, review=True).review
-            assert (released.group, released.releasable) == (review.releasable, [])
+        assert (review.release.examples, review.release.released_to) == (["I love pizza."], [])
+        assert "i love pizza" not in club.read_as_planner()
+        assert_problem(club.ben.http.patch(f"/people/{ana}/releases/{upload}", json={"projects": {}}), 403)
+        club.ana.api.change_release(ana, upload, projects={club.project: True})
+        assert club.ana.api.get_upload(upload, review=True).review.release.released_to == [club.project]
         assert "i love pizza" in club.read_as_planner()
         assert "sushi" not in club.read_as_planner()

@@ -61,3 +61,18 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> Non
         client.api.cast_vote(room, BEN, option="bowling")
         wait_for(lambda: client.room(room)["status"] == "closed", "Ana's saved vote and Ben's close the room")
         assert get_winner(client.room(room)) == "bowling"
+
+        assert_asked_once_about_release(client)
+
+
+def assert_asked_once_about_release(client: ApiClient) -> None:
+    """Check that nobody hears of Ana's notes until she answers the one question about them."""
+    api = client.api
+    disclosure = api.get_disclosure(ANA, PROJECT)
+    assert "hiking" not in str([disclosure.group, disclosure.mediator])
+
+    [question] = [question for question in api.list_questions(ANA) if question.kind == "release"]
+    assert "“I love hiking.”" in question.text
+    api.answer_question(ANA, question=question.id, answer=question.answers[-1])
+    assert [entry.text for entry in api.get_disclosure(ANA, PROJECT).group] == ["I love hiking."]
+    assert "release" not in [question.kind for question in api.list_questions(ANA)]

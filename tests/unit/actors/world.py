@@ -127,14 +127,14 @@ class TwinWorld:
         return twin
 
     async def upload(self, uid: str, name: str, text: str, shared: bool = True) -> None:
-        """Journal a file for its owner and, if it is `shared`, for the project."""
+        """Journal a file for its owner, with its name as transaction ID, and for the project if it is `shared`."""
         document = parse_file(name, text.encode(), make_parse_options())
         upload = UploadContext(
             person=self._build_author(uid), sha256=f"{len(text):064x}", name=name, size=1, uploaded_at=NOW
         )
         upload = upload.model_copy(update={"project": PROJECT if shared else None})
         events = build_file_events(document, upload, four_letter_pieces)
-        await self.journal.append(events, "t")
+        await self.journal.append(events, name)
         if shared:
             await self.journal.append(build_shared_events(PROJECT, uid, events), "t")
 

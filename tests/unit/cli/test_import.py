@@ -37,9 +37,8 @@ class FakeServer:
             return {"upload_id": str(len(self.uploads) - 1)}
         if path.startswith("/uploads/"):
             parts = ("authorship", "learned", "totals", "ended", "replacements", "failed", "unread")
-            parts += ("group", "mediator", "releasable")
             review = {"upload_id": path.split("/")[2], "person": "ana", "done": True, "skipped": self.skipped}
-            review |= {"notice": ""} | {part: [] for part in parts}
+            review |= {"notice": "", "release": None} | {part: [] for part in parts}
             status = self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
             return status | {"review": review if request.url.params.get("review") else None}
         return {

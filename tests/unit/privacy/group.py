@@ -14,9 +14,11 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from negotiation.visibility import Reader
+from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.entries import Statement
+from parley.profile.sources import identify_source
 from parley.profile.values import ProfileValue
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
@@ -27,6 +29,8 @@ from serving.api.room_view import RoomState, RoomView
 from serving.api.submissions.ballots import VoteIn, parse_vote
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
+
+DIARY = identify_source("diary.md")
 
 
 class Group:
@@ -54,9 +58,15 @@ class Group:
             DisclosureChange(project=PROJECT, **change), f"t{next(self._numbers)}"
         )
 
+    async def release(self, person: str, source: str = DIARY, room: str | None = None, **projects: bool) -> None:
+        """Release a source to the group's project, unless other choices are given."""
+        change = ReleaseChanged(source=source, projects=projects or {PROJECT: True}, room=room)
+        await self.twins[person].editor.change_release(change, f"t{next(self._numbers)}")
+
     async def allow_everything(self, person: str) -> None:
         """Choose `speak_for_me`, and let the group hear every entry."""
         await self.allow(person, mode="speak_for_me")
+        await self.release(person)
         for entry in (await self.twins[person].memory.profile()).current:
             await self.twins[person].editor.correct(entry.id, "group", f"t{next(self._numbers)}")
 

@@ -116,10 +116,10 @@ async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_t
     expected = {"I love jazz."}, {"I cannot have any soy."}
     assert await list_heard(await tell(sentences)) == expected
 
-    twin = (await Group.create(ana="\n\n".join(sentences))).twins["ana"]
-    assert await list_heard(twin) == (set(), expected[1])
-    await twin.editor.release_entries([entry.id for entry in (await twin.memory.profile()).current])
-    assert await list_heard(twin) == expected
+    group = await Group.create(ana="\n\n".join(sentences))
+    assert await list_heard(group.twins["ana"]) == (set(), expected[0] | expected[1])
+    await group.release("ana")
+    assert await list_heard(group.twins["ana"]) == expected
 
 
 @pytest.mark.parametrize("change", ["self", "mediator", "private"])
@@ -141,7 +141,7 @@ async def test_an_unused_limit_is_neither_heard_nor_counted() -> None:
     group = await Group.create(ana="I am allergic to peanuts.\n\nI like jazz.", ben="")
     assert list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben")) == ["Peanut curry"]
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "peanuts"), "do_not_use", "off")
-    assert await list_heard(group.twins["ana"]) == (set(), set())
+    assert await list_heard(group.twins["ana"]) == (set(), {"I like jazz."})
     assert not list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben"))
 
 
@@ -187,6 +187,7 @@ async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there()
         return [sum(isinstance(one, Withdrawal) for one in submission) for submission in submissions]
 
     await group.allow("ana", mode="speak_for_me")
+    await group.release("ana")
     for number, audience in enumerate(["group", "mediator", "group", "mediator"]):
         await group.twins["ana"].editor.correct(entry, audience, f"c{number}")
         rooms.append(await group.decide("Tacos", "Pizza"))

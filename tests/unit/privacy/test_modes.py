@@ -51,7 +51,8 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
     assert [post.text for post in among_members.posts] == [POST.text]
     with_guests = await load_policy(group, proposal=proposal.replace(admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
-        assert (policy.list_entries("group"), policy.posts, policy.profile.current) == ([], [], (entry,))
+        assert (policy.list_entries("group"), policy.posts) == ([], [])
+        assert policy.profile.current == (entry.replace(audience="self"),)
 
     await group.twins["ana"].editor.correct(entry.id, "self", "restrict")
     assert (await load_policy(group)).posts == []

@@ -1,0 +1,215 @@
+"""A twin speaks from a source only where it is released. The scripted LLM repeats every marked word that it reads."""
+
+from dataclasses import replace
+
+import pytest
+
+from actors.chat.interface import AnswerRequest, Reply, TextSink
+from actors.profile.releases import SourceRelease
+from parley.events.imports import FilesLinked
+from parley.events.twin import Corrected, PreferenceStated, TwinEvent
+from parley.identity import new_transaction, twin_address
+from parley.journal import NewEvent
+from parley.profile.entries import Statement
+from parley.profile.facts import PersonalFact
+from parley.profile.sources import TOLD, identify_connection, identify_source
+from parley.profile.tastes import Preference
+from parley.records import Span
+from parley.rooms.debate import Withdrawal
+from parley.rooms.question import RoomQuestion
+from tests.fakes.echo import EchoModel, find_markers
+from tests.unit.actors.world import NOW, PROJECT
+from tests.unit.privacy.group import DIARY, Group, find_scores
+
+SUSHI = "I love sushi, because of zqxreason."
+KARAOKE = "I love karaoke, because of zqxdrunk."
+
+
+class Ana:
+    """Ana lets her twin speak for her in a project with Ben."""
+
+    def __init__(self, group: Group) -> None:
+        self.group = group
+
+    async def append(self, event: TwinEvent, upload: str = "diary.md") -> str:
+        new = NewEvent(stream=twin_address("ana"), key=new_transaction(), occurred_at=NOW, event=event)
+        await self.group.world.journal.append([new], upload)
+        return str(new.id)
+
+    async def read(self, statement: Statement, upload: str = "diary.md", **origin: str) -> str:
+        """Journal a statement as that of an upload's only file, whose hash is its name."""
+        located = statement.replace(source_file=f"zqxfile {upload}", span=Span(document=upload, start=0, end=1))
+        return await self.append(PreferenceStated(statement=located, **origin), upload)
+
+    async def list_heard(self, project: str = PROJECT, room: RoomQuestion | None = None) -> list[str]:
+        await self.group.twins["ana"].memory.refresh()
+        policy = await self.group.twins["ana"].editor.load_policy(project, room)
+        return [entry.wording for entry in policy.list_entries("group")]
+
+    async def open_room(self) -> RoomQuestion:
+        history = await self.group.get_history(await self.group.decide("Sushi", "Pizza"))
+        return history.get_config().proposal
+
+    async def has_withdrawn(self, room: RoomQuestion) -> bool:
+        history = await self.group.get_history(room.room)
+        return any(isinstance(submission, Withdrawal) for submission in history.get_submissions().values())
+
+    async def describe(self, source: str = DIARY) -> SourceRelease:
+        return await self.group.twins["ana"].editor.get_release(source)
+
+
+def like(subject: str, wording: str) -> Statement:
+    """Return a taste as an LLM extracts it for the group."""
+    return Statement(
+        value=Preference(subject=subject, score=1),
+        quote=f"{subject} zqxraw",
+        origin="llm",
+        stated_at=NOW,
+        valid_from=NOW,
+        audience="group",
+        wording=wording,
+    )
+
+
+@pytest.fixture
+async def ana() -> Ana:
+    group = await Group.create(ana="", ben="")
+    await group.allow("ana", mode="speak_for_me")
+    return Ana(group)
+
+
+class EchoAnswerer:
+    """Answers with all that a generator is given of the person."""
+
+    async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
+        return Reply(kind="generated", text=f"{request.profile} {request.passages}")
+
+
+@pytest.mark.parametrize(("projects", "told"), [({PROJECT: True}, {"zqxreason"}), ({"another": True}, set())])
+async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dict[str, bool], told: set[str]) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.group.release("ana", **projects)
+    room = await ana.open_room()
+    world = ana.group.world
+    world.dependencies = replace(world.dependencies, model=EchoModel(), answerer=EchoAnswerer())
+    twin = await world.twin("ana")
+
+    comment = {"id": "1", "person": "ben", "text": "Is sushi any good?"}
+    said = {
+        "offline room": await ana.group.read_everything(room.room, "ben"),
+        "position and note": await twin.write_position(room),
+        "reply": await twin.write_reply(room.replace(messages=[comment])),
+        "brief": await twin.brief(PROJECT, "sushi"),
+        "inquiry": await twin.answer_inquiry(PROJECT, "Sushi?", "ben"),
+        "chat": await world.ask("ana", "Do you like sushi?", "m1", asker="ben"),
+    }
+    assert {way: find_markers(str(words)) for way, words in said.items()} == dict.fromkeys(said, told)
+
+
+@pytest.mark.parametrize("model", [None, EchoModel()], ids=["offline", "llm"])
+async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana, model: EchoModel | None) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.read(like("static typing", "Types help."))
+    await ana.read(
+        like("sushi", "I had sushi with my lover.").replace(value=PersonalFact(text="Had sushi with a lover"))
+    )
+    room = await ana.open_room()
+    assert find_scores(await ana.group.read(room.room, "ana"), "ana")["Sushi"] > 4
+
+    world = ana.group.world
+    world.dependencies = replace(world.dependencies, model=model)
+    opening = await (await world.twin("ana")).write_position(room)
+    assert opening.position is None
+    assert [source.text for source in opening.note] == ["I love sushi."]
+
+
+async def test_a_shared_file_is_used_only_among_its_projects_members(ana: Ana) -> None:
+    await ana.read(like("sushi", SUSHI), project=PROJECT)
+    room = await ana.open_room()
+    assert await ana.list_heard(room=room) == [SUSHI]
+
+    for elsewhere in (room.replace(admits_guests=True), room.replace(project="another")):
+        opening = await ana.group.twins["ana"].write_position(elsewhere)
+        assert (opening.position, opening.note) == (None, ())
+
+
+async def test_a_private_repetition_neither_unsays_a_released_view_nor_adds_its_reason(ana: Ana) -> None:
+    await ana.group.world.chat("ana", "I love sushi.")
+    ana.group.twins["ana"] = await ana.group.world.twin("ana")
+    later = NOW.replace(year=NOW.year + 1)
+    await ana.read(like("sushi", SUSHI).replace(stated_at=later, valid_from=later))
+    assert await ana.list_heard() == ["I love sushi."]
+
+    await ana.group.release("ana", TOLD, **{PROJECT: False})
+    assert await ana.list_heard() == []
+
+
+async def test_taking_a_release_back_hides_the_position_in_that_project_only(ana: Ana) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.group.release("ana")
+    room = await ana.open_room()
+    await ana.group.release("ana", another=False)
+    assert not await ana.has_withdrawn(room)
+
+    await ana.group.release("ana", **{PROJECT: False})
+    assert await ana.has_withdrawn(room)
+    assert "zqxreason" not in await ana.group.read_everything(room.room, "ben")
+
+
+async def test_a_guests_release_holds_in_its_room_alone(ana: Ana) -> None:
+    await ana.read(like("sushi", SUSHI))
+    room = await ana.open_room()
+    await ana.group.release("ana", room=room.room)
+    assert await ana.list_heard(room=room) == [SUSHI]
+    assert await ana.list_heard(room=room.replace(room="next")) == []
+    assert await ana.list_heard() == []
+
+
+async def test_one_release_covers_every_sync_of_a_connection(ana: Ana) -> None:
+    await ana.group.release("ana", identify_connection("twitter/ana"))
+    await ana.read(like("sushi", SUSHI), "sync 1", connection="twitter/ana")
+    await ana.read(like("karaoke", KARAOKE), "sync 2", connection="telegram/friends")
+    await ana.read(like("jazz", "Jazz!"), "sync 3", connection="twitter/ana")
+    assert sorted(await ana.list_heard()) == [SUSHI, "Jazz!"]
+
+
+async def test_a_newer_version_keeps_the_releases_while_it_is_one(ana: Ana) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.group.release("ana")
+    await ana.read(like("karaoke", KARAOKE), "new.md")
+    for replaces in (None, True, False, True):
+        await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=replaces))
+        assert (KARAOKE in await ana.list_heard()) == bool(replaces)
+
+    await ana.group.release("ana", identify_source("new.md"), **{PROJECT: False})
+    assert await ana.list_heard() == []
+
+
+async def test_releasing_a_newer_version_does_not_release_what_it_left_out(ana: Ana) -> None:
+    await ana.read(like("karaoke", KARAOKE))
+    await ana.read(like("sushi", SUSHI), "new.md")
+    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
+    await ana.group.release("ana", identify_source("new.md"))
+    assert await ana.list_heard() == [SUSHI]
+
+
+async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> None:
+    for number in range(60):
+        await ana.read(like(f"dish {number}", f"I love dish {number}."))
+    before = await ana.describe()
+    assert (before.entries, len(before.examples), before.released_to, before.has_chosen) == (60, 3, (), False)
+
+    await ana.group.release("ana")
+    assert await ana.describe() == before.replace(released_to=[PROJECT], has_chosen=True)
+
+
+async def test_an_entry_that_was_released_by_hand_in_0_3_releases_no_other(ana: Ana) -> None:
+    sushi = await ana.read(like("sushi", SUSHI))
+    await ana.read(like("karaoke", KARAOKE))
+    await ana.append(Corrected(ids=[sushi], change="group", released_to=[PROJECT]))
+    assert await ana.list_heard() == [SUSHI]
+    assert await ana.list_heard("joined-later") == []
+    assert (await ana.describe()).partly_released_to == (PROJECT,)
+
+    await ana.group.release("ana", **{PROJECT: False})
+    assert await ana.list_heard() == []
