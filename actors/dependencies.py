@@ -64,6 +64,9 @@ class ChatJournal(Journal, Protocol):
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
 
+    async def read_briefings(self, stream: str, line: str) -> list[StoredEvent]:
+        """Return a twin's disclosures whose `room` is this line of its log, oldest first."""
+
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return at least the events in which a twin used or took back these entries and posts, oldest first."""
 

@@ -200,23 +200,28 @@ class Twin:
         profile = drop_credential_entries(await self.memory.profile())
         return await self._adviser.suggest(profile, request, issues)
 
-    async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
+    async def brief(
+        self, project: str, topic: str, period: Period | None = None, asker: str | None = None, program: str = ""
+    ) -> MemberBrief:
         """Return for a planner what the project may hear of the person, closest to `topic` first, and journal that.
 
-        With a `period`, the brief also gives the hours that they can work in it.
+        With a `period`, the brief also gives the hours that they can work in it. It is for the person `asker`, or for
+        the `program` with this planner ID.
         """
         policy = await self._load_briefing_policy(project, topic)
         brief = await write_brief(policy, topic, period, self._similarity)
         if said := brief.list_sources():
-            await self._log_briefing(project, said)
+            await self._log_briefing(project, said, asker, program=program)
         return brief
 
-    async def answer_inquiry(self, project: str, question: str, asker: str | None) -> TwinAnswer:
-        """Answer from what the person discloses, after journaling it. `asker` is None for a program."""
+    async def answer_inquiry(self, project: str, question: str, asker: str | None, program: str = "") -> TwinAnswer:
+        """Answer from what the person discloses, after journaling it. `asker` is None for a `program`."""
         policy = await self._load_briefing_policy(project, question)
-        answer, said = await answer_inquiry(policy, question, self._similarity, self._dependencies.model)
-        audience = (asker,) if asker else ()
-        await self._log_briefing(project, said, question, audience)
+        answer, read = await answer_inquiry(policy, question, self._similarity, self._dependencies.model)
+        ids = [source.id for source in read]
+        await self._log_briefing(
+            project, answer.citations, asker, program=program, question=question, answer=answer.text, read=ids
+        )
         return answer
 
     async def _load_briefing_policy(self, project: str, topic: str) -> DisclosurePolicy:
@@ -227,16 +232,39 @@ class Twin:
         return policy
 
     async def _log_briefing(
-        self, project: str, said: Sequence[Source], question: str = "", audience: tuple[str, ...] = ()
+        self,
+        project: str,
+        said: Sequence[Source],
+        asker: str | None,
+        *,
+        program: str = "",
+        question: str = "",
+        answer: str = "",
+        read: Collection[str] = (),
     ) -> None:
-        """Journal which entries and posts a brief, or the answer to a `question`, has disclosed.
+        """Journal the wordings that a brief has `said`, or the `answer` to a `question` with those that it cites.
 
-        A day's briefs share one line of the disclosure log, and so do the repetitions of a question.
+        An asker's briefs of one day share a line of the disclosure log, and so do their repetitions of a question.
+        Only what that line lacks is written. `read` has the IDs of all else that may have shaped the answer.
         """
         today = self._dependencies.clock.now().date()
-        name = BRIEF_PREFIX + derive_id("brief", project, today, question).hex[:16]
-        named = tuple(sorted(source.id for source in said))
-        record = DisclosureRecord(project=project, room=name, audience=audience, named=named, question=question)
+        line = BRIEF_PREFIX + derive_id("brief", project, today, question, asker, program).hex[:16]
+        logged = select_events(await self._dependencies.journal.read_briefings(self._stream, line), Disclosed)
+        known = {source for event in logged for source in event.record.said}
+        new = [source for source in said if source not in known]
+        if not new and any(event.record.answer == answer for event in logged):
+            return
+
+        record = DisclosureRecord(
+            project=project,
+            room=line,
+            audience=(asker,) if asker else (),
+            named=tuple(sorted({*read, *(source.id for source in said)})),
+            question=question,
+            program=program,
+            said=tuple(new),
+            answer=answer,
+        )
         await self._log_disclosure(record)
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:

@@ -242,6 +242,12 @@ WITH naming AS MATERIALIZED (
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM naming
 WHERE stream = %(stream)s ORDER BY version;
 
+-- name: briefings
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM (
+    SELECT * FROM event WHERE stream = %(stream)s AND kind = 'disclosed' AND payload #>> '{record,room}' = %(line)s OFFSET 0
+) e
+ORDER BY version;
+
 -- name: disclosures
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM (

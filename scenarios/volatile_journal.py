@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from parley.errors import ClosingConflict, Fenced
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.room import ResultReached, Submitted
-from parley.events.twin import Explained
+from parley.events.twin import Disclosed, Explained
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
@@ -140,6 +140,11 @@ class VolatileJournal:
         return list(self._streams.get(stream, []))
 
     read_room = read_all
+
+    async def read_briefings(self, stream: str, line: str) -> list[StoredEvent]:
+        """Return a twin's disclosures whose `room` is this line of its log, oldest first."""
+        disclosures = select(await self.read_all(stream), Disclosed)
+        return [stored for stored in disclosures if stored.event.record.room == line]
 
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the whole stream, which includes the disclosures of these entries."""

@@ -53,7 +53,8 @@ DELETE FROM stream WHERE address = %(stream)s;
 
 -- name: drop_from_audiences
 UPDATE event
-SET payload = jsonb_set(payload #- '{record,question}', '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
+SET payload = jsonb_set(payload #- '{record,question}' #- '{record,answer}',
+                        '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
 WHERE id = ANY(ARRAY(SELECT id FROM referring_to('person/' || %(person)s) WHERE kind = 'disclosed'));
 
 -- name: add_tombstones

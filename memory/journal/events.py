@@ -265,6 +265,10 @@ class PostgresJournal:
             for *row, score, is_common, withheld in rows
         ]
 
+    async def read_briefings(self, stream: str, line: str) -> list[StoredEvent]:
+        """Return a twin's disclosures whose `room` is this line of its log, oldest first."""
+        return await self.query_events("briefings", stream=stream, line=line)
+
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the events in which a twin used or took back any of these entries and posts, oldest first."""
         return await self.query_events("disclosures_of_sources", stream=stream, ids=list(ids))

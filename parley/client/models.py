@@ -526,6 +526,19 @@ class Diet(Model):
     excludes: list[str] = Field(default_factory=list)
 
 
+class DisclosedWords(Model):
+    """A twin's own words, oldest first."""
+
+    said: list[str] = Field(default_factory=list)
+    """Its posted positions and replies, or its answers and their wordings."""
+    quotable: list[str] = Field(default_factory=list)
+    """The wordings that a plan's review may quote."""
+    confided: list[str] = Field(default_factory=list)
+    """What only the mediator got: notes, and positions that were not sent."""
+    has_hidden: bool = False
+    """It posted more, which the room has hidden since."""
+
+
 class DisclosureOut(Model):
     """How a twin represents its person in a project, and who may hear which of their entries there."""
 
@@ -1118,17 +1131,21 @@ class LlmState(Model):
 
 
 class LoggedDisclosure(Model):
-    """What a twin disclosed in one room, over all of its rounds."""
+    """What a twin disclosed in one room, or on one day to one asker."""
 
     room_id: str
     project: str
     at: datetime
     question: str | None
-    """Null if the room was deleted."""
+    """Null for a brief, or if the room or the asker was erased."""
     brief: bool = False
     """Not a room, but one day's briefs or, with a `question`, an inquiry."""
+    asked_by: str | None
+    """Who asked, or opened the room. Null if erased, or not signed in."""
     audience: list[str]
-    """Who could read it, beside a planner that opened the room."""
+    """Who could read it, beside the project's planners."""
+    audience_names: list[str]
+    words: DisclosedWords
     named: list[str]
     """The entries that were read to write a position, note, reply or brief."""
     checked: list[str]

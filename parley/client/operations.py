@@ -163,7 +163,7 @@ class Operations:
     def list_disclosures(
         self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
     ) -> list[models.LoggedDisclosure]:
-        """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
+        """List what your twin said, where, and who asked, newest first. Deleted rooms are included, without words."""
 
     @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
     def get_excerpt(self, uid: str, sha256: str, *, start: int = NOT_GIVEN, end: int = NOT_GIVEN) -> models.Excerpt:
@@ -391,7 +391,7 @@ class Operations:
     ) -> models.Brief:
         """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
 
-        It has only what members let their twins repeat. They see in their disclosure log what was included.
+        It has only what members let their twins repeat. Their disclosure log shows those words, and who asked.
         """
 
     @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
@@ -449,7 +449,7 @@ class Operations:
     def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
         """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
-        It decides nothing. Members see it in their disclosure log.
+        It decides nothing. Each member's disclosure log shows the question, their twin's answer, and who asked.
         """
 
     @operation("GET", "/projects/{id}/links")

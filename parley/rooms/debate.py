@@ -164,7 +164,7 @@ class DisclosureChange(Value):
 
 
 class DisclosureRecord(Value):
-    """What a twin used for one room.
+    """What a twin used for one room, or told one asker.
 
     Attributes:
         audience: The other participants, and the person who opened the room.
@@ -173,6 +173,9 @@ class DisclosureRecord(Value):
         is_unsent: The others went into a position that was not posted.
         checked: The IDs of the limits that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
+        program: The planner ID of an asker that is no person.
+        said: The wordings that the asker got for the first time that day. Each is erased with its entry or post.
+        answer: What the twin answered. It is erased with the asker, and with any of `named`.
     """
 
     project: str
@@ -183,6 +186,9 @@ class DisclosureRecord(Value):
     is_unsent: bool = False
     checked: tuple[str, ...] = ()
     question: str = ""
+    program: str = ""
+    said: tuple[Source, ...] = ()
+    answer: str = ""
 
     @property
     def reaches(self) -> dict[str, Reach]:

@@ -148,15 +148,19 @@ class PlanIn(Schema):
 async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) -> Brief:
     """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
 
-    It has only what members let their twins repeat. They see in their disclosure log what was included.
+    It has only what members let their twins repeat. Their disclosure log shows those words, and who asked.
     """
     project = await services.adapters.registry.get_project(id)
     model = services.adapters.model
     description = await services.context.store.get_description(id)
     topic = body.topic.strip() or f"{project.title}. {description}"
-    members = await ask_each(
-        project.members, lambda uid: services.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, services
-    )
+
+    async def ask(uid: str) -> MemberBrief:
+        """Get this person's brief, on behalf of the caller."""
+        caller = access.caller
+        return await services.twin(uid).call(Twin.brief, id, topic, body.period, caller.person, caller.program)
+
+    members = await ask_each(project.members, ask, MemberBrief, services)
 
     log = await services.adapters.decisions.open(id)
     decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
@@ -182,7 +186,7 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
 async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
     """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
-    It decides nothing. Members see it in their disclosure log.
+    It decides nothing. Each member's disclosure log shows the question, their twin's answer, and who asked.
     """
     people = body.people or (await services.adapters.registry.get_project(id)).members
     if len(people) > MAX_ASKED:
@@ -192,7 +196,8 @@ async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn
 
     async def ask(uid: str) -> TwinAnswer:
         """Put the question to this person's twin, on behalf of the caller."""
-        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
+        caller = access.caller
+        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, caller.person, caller.program)
 
     answers = await ask_each(people, ask, TwinAnswer, services)
     return InquiryOut(answers=answers, items=list(map(word_answer, answers)))

@@ -1,7 +1,6 @@
-"""Operations for disclosure settings, the disclosure log and private notices."""
+"""Operations for disclosure settings and private notices."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from pydantic import ConfigDict, Field
@@ -14,28 +13,25 @@ from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
 from negotiation.state import CountState, RoomHistory
 from parley.attributes import LimitStatus
-from parley.events.twin import Disclosed
-from parley.identity import PersonId, ProjectId, RoomId, new_transaction, room_address, sanitize_title
-from parley.journal import StoredEvent
+from parley.identity import ProjectId, RoomId, new_transaction, sanitize_title
 from parley.options import Option
 from parley.profile.entries import Profile
 from parley.profile.estimates import Basis
 from parley.records import Evidence
 from parley.rooms.ballots import Rating
-from parley.rooms.debate import BRIEF_PREFIX, DisclosureChange, SpeakingMode
+from parley.rooms.debate import DisclosureChange, SpeakingMode
 from parley.rooms.question import RoomQuestion, format_option
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
 from serving.api.room_view import RoomView
-from serving.api.schema import Offset, PageSize, Schema, Uid
+from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
+from serving.room_index import ListedRoom, query_rooms, read_listed_room
 from serving.services import Services
 
 _MAX_CHECKED_ROOMS = 10
-_UNDESCRIBED = "A post of yours, an appointment, or something since removed"
 
 
 class DisclosureIn(Schema):
@@ -73,19 +69,6 @@ class OwnVeto(Schema):
     option: str
     label: str
     evidence: Evidence | None
-
-
-class LoggedDisclosure(Schema):
-    """What a twin disclosed in one room, over all of its rounds."""
-
-    room_id: RoomId
-    project: ProjectId
-    at: datetime
-    question: str | None = Field(description="Null if the room was deleted.")
-    brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
-    audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
-    named: list[str] = Field(description="The entries that were read to write a position, note, reply or brief.")
-    checked: list[str] = Field(description="The limits that options were checked against, without being named.")
 
 
 class Notice(Schema):
@@ -139,7 +122,7 @@ async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list
     ratings = record.ballots[uid].index_ratings()
     ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
     evidence = await load_evidence(services.adapters, uid, sorted(ids))
-    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
+    descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
 
     hidden = history.debate.list_hidden_ids()
@@ -172,25 +155,6 @@ async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[
     return [OwnVeto(option=cast.option, label=cast.label, evidence=evidence.get(cast.veto.evidence_id)) for cast in own]
 
 
-@route("GET /people/{uid}/disclosures", errors=[404])
-@operation(is_self("uid"))
-async def list_disclosures(
-    services: Services, access: Access, uid: Uid, limit: PageSize = 50, offset: Offset = 0
-) -> list[LoggedDisclosure]:
-    """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
-    await services.adapters.registry.get_person(uid)
-    by_room: dict[str, list[StoredEvent[Disclosed]]] = {}
-    ids: set[str] = set()
-    for logged in await services.feedback.list_disclosures(uid, limit, offset):
-        by_room.setdefault(logged.event.record.room, []).append(logged)
-        ids.update(logged.event.record.named, logged.event.record.checked)
-
-    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
-    rooms = await load_listed_rooms(services.adapters.journal, [room_address(id) for id in by_room])
-    questions = {room.asked.room: room.asked.question for room in rooms}
-    return [_summarise_room(events, descriptions, questions.get(id)) for id, events in by_room.items()]
-
-
 @route("GET /people/{uid}/notices", errors=[404])
 @operation(is_self("uid"))
 async def list_notices(services: Services, access: Access, uid: Uid) -> list[Notice]:
@@ -205,7 +169,7 @@ async def list_notices(services: Services, access: Access, uid: Uid) -> list[Not
     return notices
 
 
-def _describe_entries(profile: Profile) -> dict[str, str]:
+def describe_entries(profile: Profile) -> dict[str, str]:
     """Return a description of each of a profile's entries and choices, by ID."""
     entries = {entry.id: entry.describe(profile.timezone, profile.titles) for entry in profile.entries}
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
@@ -235,31 +199,6 @@ def _present_rating(
     )
 
 
-def _summarise_room(
-    events: Sequence[StoredEvent[Disclosed]], descriptions: dict[str, str], question: str | None
-) -> LoggedDisclosure:
-    """Merge what a twin disclosed in one room into one item of its disclosure log.
-
-    `descriptions` has the entries in words, by ID. `question` is the room's, or None if there is no such room.
-    """
-    records = [stored.event.record for stored in events]
-
-    def describe(ids: Iterable[str]) -> list[str]:
-        """Return the sorted, distinct descriptions of these entries, with a placeholder for unknown IDs."""
-        return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
-
-    return LoggedDisclosure(
-        room_id=records[0].room,
-        project=records[0].project,
-        at=events[0].occurred_at,
-        question=question or records[0].question or None,
-        brief=records[0].room.startswith(BRIEF_PREFIX),
-        audience=sorted({person for record in records for person in record.audience}),
-        named=describe(id for record in records for id in record.named),
-        checked=describe(id for record in records for id in record.checked),
-    )
-
-
 async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
     """Return notices that a room's decision overruled a person's veto, or may break a limit that they switched off."""
     closing = room.closings[-1]
@@ -270,7 +209,7 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
         return []
 
     notices: list[Notice] = []
-    descriptions = _describe_entries(profile)
+    descriptions = describe_entries(profile)
     if uid in closing.not_attending:
         record = RoomHistory(await read_listed_room(services.adapters.journal, room.stream)).decision
         if record and uid in record.list_vetoers(winner):
@@ -295,7 +234,7 @@ async def _report_overruled(
     ballot = record.counted.get(uid)
     rating = ballot and ballot.find_rating(winner.id)
     entry = rating.veto.evidence_id if rating and rating.veto else ""
-    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
+    descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
 
     text = (

@@ -265,7 +265,10 @@ async def _add_members(request: RecommendationRequest, person: Person, services:
     project = await services.adapters.registry.get_project(request.project)
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
-        others, lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, services
+        others,
+        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid),
+        MemberBrief,
+        services,
     )
 
     notes = []

@@ -78,6 +78,11 @@ class Caller:
         return f"person:{self.person}" if self.person else self.subject
 
     @property
+    def program(self) -> str:
+        """The planner ID of a program. It is empty for a person, and for the local owner."""
+        return "" if self.person or self.owner else self.subject
+
+    @property
     def has_expired(self) -> bool:
         """Whether the token has expired, by the system clock."""
         return self.expires < time.time()

@@ -111,7 +111,11 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
             ids = [id for id in event.ids if id not in erased]
             statements = {id: statement for id, statement in event.statements.items() if id in ids}
             return event.replace(ids=ids, statements=statements) if ids else None
-        case Disclosed() | DisclosureWithdrawn():  # They have only IDs, and the other entries must still find the room.
+        case Disclosed(record=record):  # Its IDs stay, because the other entries must still find the room.
+            stale = {id for id in map(get_event_id, record.named) if id in erased or id in rewrite.replaced}
+            said = [source for source in record.said if get_event_id(source.id) not in stale]
+            return event.replace(record=record.replace(said=said, answer=""))
+        case DisclosureWithdrawn():  # It has only IDs.
             return event
         case SessionSummarised() | ValuesWritten():  # A background job writes it again.
             return None

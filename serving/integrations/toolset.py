@@ -131,7 +131,7 @@ TOOLS = {
         planning.ask_twins,
         "reads",
         "Ask the members' twins what the brief leaves open. They answer with what their people let them repeat. It "
-        "decides nothing, and silence is no consent. You get 20 questions a day.",
+        "decides nothing, and silence is no consent. Members see who asked.",
         ["project", "question", "people"],
         reports.report_answers,
         id="project",

@@ -214,6 +214,25 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     assert_problem(ana.http.get(f"/rooms/{decided}"), 403)
 
 
+def test_a_brief_is_logged_in_words_until_they_are_erased(signed_in: SignedIn, client: ApiClient) -> None:
+    asker = client.create_person("asker-brief", "Ada")
+    asked = client.create_person("asked-brief")
+    project = client.create_project("logged-brief", asker, asked)
+    client.ask(asked, "I love karaoke.")
+    client.ask(asked, "I love tea.")
+    client.api.change_disclosure(asked, project, mode="speak_for_me")
+
+    signed_in(asker).api.get_brief(project)
+    [logged] = client.api.list_disclosures(asked)
+    assert logged.asked_by == "Ada"
+    assert sorted(logged.words.said) == ["I love karaoke.", "I love tea."]
+
+    [entry] = (entry for entry in client.api.get_profile(asked).entries if "karaoke" in entry.description)
+    client.api.erase_memory(asked, entry.id)
+    [logged] = client.api.list_disclosures(asked)
+    assert logged.words.said == ["I love tea."]
+
+
 def test_an_inquiry_is_logged_until_its_asker_is_erased(signed_in: SignedIn, client: ApiClient) -> None:
     asker, asked, stranger = (client.create_person(f"{role}-inquiry") for role in ("asker", "asked", "stranger"))
     path = f"/projects/{client.create_project('inquiry', asker, asked)}/inquiries"

@@ -52,7 +52,7 @@ export function renderSource({ name, entries, examples }, choices) {
     "fieldset.release",
     h("legend", name),
     h(
-      "ul",
+      "ul.quoted",
       examples.map((example) => h("li", h("q", { dir: "auto" }, example))),
     ),
     further > 0 && h("small", `and ${formatNumber(further)} more`),

@@ -134,7 +134,20 @@ async def test_an_answer_rests_on_its_citations_and_is_logged(
     assert bool(answer.text) == shown
     [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)
     assert (event.record.question, event.record.audience) == ("Shall we sing?", ("ben",))
+    assert event.record.answer == answer.text
     assert set(event.record.named) == {await band.find_entry("ana", words) for words in logged}
+
+
+async def test_each_wording_is_logged_once_for_each_asker(band: Group, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("actors.brief.MAX_WANTS", 2)
+    for topic in ["karaoke and jazz", "jazz and tea", "tea and karaoke"] * 2:
+        await band.twins["ana"].brief(PROJECT, topic, asker="ben")
+        await band.twins["ana"].brief(PROJECT, topic, program="scheduler")
+
+    records = [event.record for event in select_events(await band.world.journal.read("twin/ana"), Disclosed)]
+    told = [(record.audience, record.program) for record in records for source in record.said if source.text == FOR]
+    assert told == [(("ben",), ""), ((), "scheduler")]
+    assert all(record.said for record in records)
 
 
 async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:

@@ -1,0 +1,154 @@
+"""The disclosure log: what a twin said, where, and who asked.
+
+What it said in a room is read from that room, so that withdrawn words leave the log too.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+
+from pydantic import Field
+
+from actors.twin_memory import TwinMemory
+from memory.journal.planners import PlannerStore
+from negotiation.debate import Contribution, Debate
+from negotiation.state import RoomHistory
+from parley.events.twin import Disclosed
+from parley.identity import PersonId, ProjectId, RoomId, room_address
+from parley.journal import StoredEvent
+from parley.rooms.config import RoomConfig
+from parley.rooms.debate import BRIEF_PREFIX
+from parley.text.quotation import name_or_default
+from serving.api.operation import operation, route
+from serving.api.privacy import describe_entries
+from serving.api.schema import Offset, PageSize, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import is_self
+from serving.auth.tokens import Caller, identify_caller
+from serving.room_index import read_listed_room
+from serving.services import Services
+
+_UNDESCRIBED = "A post of yours, an appointment, or something since removed"
+
+
+class DisclosedWords(Schema):
+    """A twin's own words, oldest first."""
+
+    said: list[str] = Field([], description="Its posted positions and replies, or its answers and their wordings.")
+    quotable: list[str] = Field([], description="The wordings that a plan's review may quote.")
+    confided: list[str] = Field([], description="What only the mediator got: notes, and positions that were not sent.")
+    has_hidden: bool = Field(False, description="It posted more, which the room has hidden since.")
+
+
+class LoggedDisclosure(Schema):
+    """What a twin disclosed in one room, or on one day to one asker."""
+
+    room_id: RoomId
+    project: ProjectId
+    at: datetime
+    question: str | None = Field(description="Null for a brief, or if the room or the asker was erased.")
+    brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
+    asked_by: str | None = Field(description="Who asked, or opened the room. Null if erased, or not signed in.")
+    audience: list[PersonId] = Field(description="Who could read it, beside the project's planners.")
+    audience_names: list[str]
+    words: DisclosedWords
+    named: list[str] = Field(description="The entries that were read to write a position, note, reply or brief.")
+    checked: list[str] = Field(description="The limits that options were checked against, without being named.")
+
+
+@route("GET /people/{uid}/disclosures", errors=[404])
+@operation(is_self("uid"))
+async def list_disclosures(
+    services: Services, access: Access, uid: Uid, limit: PageSize = 50, offset: Offset = 0
+) -> list[LoggedDisclosure]:
+    """List what your twin said, where, and who asked, newest first. Deleted rooms are included, without words."""
+    await services.adapters.registry.get_person(uid)
+    by_room: dict[str, list[StoredEvent[Disclosed]]] = {}
+    ids: set[str] = set()
+    for logged in await services.feedback.list_disclosures(uid, limit, offset):
+        by_room.setdefault(logged.event.record.room, []).append(logged)
+        ids.update(logged.event.record.named, logged.event.record.checked)
+
+    descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
+    return [await _load_item(uid, events, descriptions, services) for events in by_room.values()]
+
+
+async def _load_item(
+    person: str, events: Sequence[StoredEvent[Disclosed]], descriptions: Mapping[str, str], services: Services
+) -> LoggedDisclosure:
+    """Merge the events about one room or asker, which come newest first. `descriptions` has entries in words, by ID."""
+    records = [stored.event.record for stored in reversed(events)]
+    latest = records[-1]
+    audience = sorted({uid for record in records for uid in record.audience})
+    names = await _list_names(audience, services)
+
+    def describe(ids: Iterable[str]) -> list[str]:
+        """Return the sorted, distinct descriptions of these entries, with a placeholder for unknown IDs."""
+        return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
+
+    item = LoggedDisclosure(
+        room_id=latest.room,
+        project=latest.project,
+        at=events[0].occurred_at,
+        question=latest.question or None,
+        brief=latest.room.startswith(BRIEF_PREFIX),
+        asked_by=None,
+        audience=audience,
+        audience_names=names,
+        words=DisclosedWords(),
+        named=describe(id for record in records for id in record.named),
+        checked=describe(id for record in records for id in record.checked),
+    )
+    if item.brief:
+        answers = [record.answer for record in records if record.answer]
+        wordings = [source.text for record in records for source in record.said]
+        item.words = DisclosedWords(said=_list_distinct([*answers, *wordings]))
+        item.asked_by = _name_program(latest.program) if latest.program else ", ".join(names) or None
+    elif room := await read_listed_room(services.adapters.journal, room_address(latest.room)):
+        history = RoomHistory(room)
+        item.question = history.get_config().proposal.question
+        item.words = collect_words(history.debate, person)
+        item.asked_by = await _name_opener(history.get_config(), services)
+    return item
+
+
+def collect_words(debate: Debate, person: str) -> DisclosedWords:
+    """Return what a person's twin wrote in all passes of a debate, unless it is hidden."""
+
+    def select[Content](written: Sequence[Contribution[Content]], *, is_hidden: bool = False) -> list[Content]:
+        """Return the twin's part of one of the debate's lists."""
+        own = [words for words in written if words.person == person and words.is_generated]
+        return [words.content for words in own if bool(words.hidden_at) == is_hidden]
+
+    said = [message.text for message in select(debate.messages)]
+    unsent = [message.text for message in select(debate.unsent) if message.text not in said]
+    noted = [source.text for note in select(debate.notes) for source in note]
+    return DisclosedWords(
+        said=_list_distinct(said),
+        quotable=_list_distinct(source.text for quotes in select(debate.quotes) for source in quotes),
+        confided=_list_distinct([*unsent, *noted]),
+        has_hidden=any(message.text not in said for message in select(debate.messages, is_hidden=True)),
+    )
+
+
+async def _name_opener(config: RoomConfig, services: Services) -> str | None:
+    """Name who opened a room. It has only a hash of a program's ID, so a planner is known while it is admitted."""
+    if config.opened_by:
+        return next(iter(await _list_names([config.opened_by], services)), None)
+    for planner in await PlannerStore(services.adapters.postgres).list_admitted(config.proposal.project):
+        if identify_caller(Caller(planner.id)) == config.opener:
+            return _name_program(planner.id)
+    return None
+
+
+async def _list_names(uids: list[str], services: Services) -> list[str]:
+    """Return the sorted names of those of these people who still exist."""
+    people = await services.adapters.registry.list_people(uids)
+    return sorted(name_or_default(person.name, person.uid) for person in people)
+
+
+def _name_program(planner_id: str) -> str:
+    return f"{planner_id} (a planner program)"
+
+
+def _list_distinct(texts: Iterable[str]) -> list[str]:
+    return list(dict.fromkeys(texts))
