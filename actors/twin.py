@@ -163,7 +163,9 @@ class Twin:
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         ids = {source.id for source in said}
         allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
-        await self._log_briefing(allowing.project, said, sent.content, (sent.sender,))
+        await self._log_briefing(
+            allowing.project, said, sent.sender, question=sent.content, answer=answer.text, read=answer.read
+        )
         return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
