@@ -214,7 +214,7 @@ class Twin:
         self._note_count += 1
         document, upload = self._parse_file(f"note-{self._note_count}.md", inspect.cleandoc(text).encode())
         written_at = document.dated or self.core.tick()
-        return document.replace(dated=written_at), upload
+        return document.replace(dated=written_at), upload.replace(is_description=not document.items)
 
     def _parse_folder(self, folder: Path) -> list[ParsedFile]:
         """Parse the files below a folder, and warn of each unreadable one. Raise `ValueError` if it has no files."""

@@ -31,7 +31,7 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
-from parley.profile.extraction import Author, Caution, ExtractedStatement
+from parley.profile.extraction import Author, Caution, ExtractedStatement, SourceText
 from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -181,7 +181,11 @@ class VolatileTwin:
         texts = rebuild_texts(events, unread_ids, claims)
 
         uploads = {upload.sha256: upload for _, upload in files}
-        sources = [text.source.replace(file=list(uploads).index(text.sha256)) for text in texts]
+        sources: list[SourceText] = []
+        for text in texts:
+            file = list(uploads).index(text.sha256)
+            sources.append(text.source.replace(file=file, is_description=uploads[text.sha256].is_description))
+
         profile = await self.twin.memory.profile()
         extraction = await self._extractor.extract(sources, self.person, profile.current)
         found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)

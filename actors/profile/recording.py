@@ -236,6 +236,7 @@ class Recorder:
             written_at=pending.occurred_at,
             question=_find_open_question(turns),
             context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
+            is_description=True,
             to_twin=True,
             ahead_of_history=self._fold.state.has_deferred_items and await is_importing(self._person.uid),
         )

@@ -27,6 +27,7 @@ class UploadContext(Value):
         project: The project it is shared with, if any.
         connection: The `kind/name` of the connection that fetched it, if any.
         own: It comes from the person's connected site or account.
+        is_description: It is no file, but words that the person typed about themselves.
         claimed: The byline under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.
         members: The names of the project's other members, who may share the person's first name.
@@ -40,6 +41,7 @@ class UploadContext(Value):
     project: str | None = None
     connection: str | None = None
     own: bool | None = None
+    is_description: bool = False
     claimed: tuple[str, ...] = ()
     answers: tuple[AnsweredFile, ...] = ()
     members: tuple[str, ...] = ()

@@ -48,6 +48,7 @@ class SourceText(Value):
         is_reply: Its source records what it replies to, so `question` is more than a guess.
         is_tweet: It is from X, where a word such as "blind" or "vegan" is seldom about its author.
         is_claimed: The author has confirmed that they wrote it, whatever name it bears.
+        is_description: The author typed it to tell their twin about themselves, so "Vegan." means that they are.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
         ahead_of_history: Older texts are extracted later, so this one may end something that is not known yet.
@@ -67,6 +68,7 @@ class SourceText(Value):
     is_reply: bool = False
     is_tweet: bool = False
     is_claimed: bool = False
+    is_description: bool = False
     to_twin: bool = False
     to_assistant: bool = False
     ahead_of_history: bool = False

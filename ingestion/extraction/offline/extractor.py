@@ -16,12 +16,13 @@ from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.offline.clauses import make_word_set
+from ingestion.extraction.offline.descriptions import SubjectTracker
 from ingestion.extraction.offline.languages import read_other_languages
 from ingestion.extraction.offline.pasted import find_unclear_start
-from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies
 from ingestion.extraction.offline.segments import LayoutSegment, read_field, split_segments
+from ingestion.extraction.offline.sentences import read_sentence, read_stated_allergies
 from ingestion.extraction.offline.unread import UnreadFinder
-from ingestion.extraction.offline.values import ExtractionContext, Finding
+from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading
 from ingestion.extraction.privacy import PrivacyFilter
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
@@ -31,10 +32,9 @@ from parley.profile.time import Availability
 from parley.text.sentences import ByteOffsets
 from parley.text.words import split_words
 
-type _SegmentReader = Callable[[LayoutSegment, ExtractionContext], list[Finding]]
+type _SegmentReader = Callable[[LayoutSegment, ExtractionContext], Reading]
 
 _CHANGE_WORDS = make_word_set("anymore more longer again outgrew outgrown grew grown stopped mehr")
-_FIRST_PERSON_VERBS = {"is": "am", "isn't": "am not", "has": "have", "does": "do", "doesn't": "don't", "was": "was"}
 _OTHER_DAYS = (timedelta(weeks=-5), timedelta(weeks=5))
 
 
@@ -57,7 +57,7 @@ class OfflineExtractor:
             author: Whose statements to find.
             known: The author's current entries, which new statements may supersede.
         """
-        return _extract(texts, author, known, _read_whole)
+        return _extract(texts, author, known, _read_segment)
 
 
 def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
@@ -68,26 +68,31 @@ def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[Ex
     ]
 
 
-def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
-    """Return what a form field or a sentence states, or nothing unless all of it is understood.
+def _read_segment(segment: LayoutSegment, context: ExtractionContext) -> Reading:
+    """Read a form field or a sentence.
 
     English text after an unknown label is not read, because the label may qualify it.
     """
-    if findings := read_field(segment.label or segment.heading, segment.text, context):
-        return findings
-    if segment.label:
-        return read_other_languages(f"{segment.label}: {segment.text}", context)
-    return read_other_languages(segment.text, context) or read_sentence(segment.text, context)
+    field = read_field(segment.label or segment.heading, segment.text, context)
+    if field.findings:
+        return field
+
+    line = f"{segment.label}: {segment.text}" if segment.label else segment.text
+    if findings := read_other_languages(line, context):
+        return Reading(findings, is_whole=True)
+    return Reading() if segment.label else read_sentence(segment.text, context)
 
 
-def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
-    """Read a segment whole or, failing that, take the allergies that any part of it states."""
+def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> Reading:
+    """Read a segment, and add the allergies that any part of it states. Short forms are left to the LLM."""
+    context = replace(context, is_description=False)
+    reading = _read_segment(segment, context)
+    if reading.is_whole:
+        return reading
+
     sentence = f"{segment.label}; {segment.text}" if segment.label else segment.text
-    return (
-        _read_whole(segment, context)
-        or read_other_languages(sentence, context, whole=False)
-        or read_stated_allergies(sentence, context)
-    )
+    allergies = read_other_languages(sentence, context, whole=False) or read_stated_allergies(sentence, context)
+    return Reading([*reading.findings, *allergies])
 
 
 def _extract(
@@ -118,21 +123,29 @@ def _read_text(
     """
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
     unread = UnreadFinder(source)
+    subject = SubjectTracker(source, author)
     for segment in split_segments(source, author):
-        restated = _restate_third_person(segment.text, author)
+        restated = subject.restate(segment)
         position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
         stated_at = dates[position - 1][1] if position else source.written_at
         dated_by = "header" if position else source.dated_by
-        context = ExtractionContext(stated_at, ZoneInfo(author.timezone), source.project, dict(author.projects))
+        context = ExtractionContext(
+            stated_at,
+            ZoneInfo(author.timezone),
+            source.project,
+            dict(author.projects),
+            is_description=subject.allows_short_forms(segment),
+        )
 
-        read_segment = partial(read, segment._replace(text=restated or segment.text))
+        read_segment = partial(read, restated)
         try:
-            findings = _read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
+            reading = _read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
         except ValidationError:  # an endless name or number fits no profile value
-            findings = []
+            reading = Reading()
+        subject.advance(restated, reading)
 
         state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)
-        for finding in dict.fromkeys(findings):
+        for finding in dict.fromkeys(reading.findings):
             statement = state(
                 value=finding.value,
                 quote=source.text[segment.start : segment.end],
@@ -142,18 +155,9 @@ def _read_text(
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, statement
 
-        if passage := unread.check(segment, findings):
+        if passage := unread.check(segment, reading):
             start, value = passage
             yield start, segment.end, state(value=value, quote=source.text[start : segment.end])
-
-
-def _restate_third_person(sentence: str, author: Author) -> str | None:
-    """Turn "Ana loves jazz" into "I love jazz" if Ana is the author. None for any other kind of sentence."""
-    for name in sorted(author.names, key=len, reverse=True):
-        if sentence.lower().startswith(f"{name} ") and sentence[0].isupper():
-            verb, _, rest = sentence[len(name) + 1 :].partition(" ")
-            return f"I {_FIRST_PERSON_VERBS.get(verb, verb.removesuffix('s'))} {rest}" if verb.islower() else None
-    return None
 
 
 def _list_replaced(finding: Finding) -> tuple[str, ...]:
@@ -187,8 +191,8 @@ def link_endings(
 
 
 def _read_undated(
-    read: Callable[[ExtractionContext], list[Finding]], context: ExtractionContext, cautions: set[Caution]
-) -> list[Finding]:
+    read: Callable[[ExtractionContext], Reading], context: ExtractionContext, cautions: set[Caution]
+) -> Reading:
     """Read a sentence, unless it has a date that depends on when it was written.
 
     Those are the dates that move both if it is read as older and as newer. "16 March" moves at most one way, to
@@ -198,25 +202,25 @@ def _read_undated(
         read: Reads the sentence as if it was written at a context's time.
         cautions: Gets `unknown_date` if it has such a date.
     """
-    findings = read(context)
-    if not (dates := _collect_dates(findings)):
-        return findings
+    reading = read(context)
+    if not (dates := _collect_dates(reading)):
+        return reading
 
     for shift in _OTHER_DAYS:
         dates -= _collect_dates(read(replace(context, written_at=context.written_at + shift)))
     if dates:
         cautions.add("unknown_date")
-        return []
-    return findings
+        return Reading()
+    return reading
 
 
-def _collect_dates(findings: list[Finding]) -> set[date]:
+def _collect_dates(reading: Reading) -> set[date]:
     """Collect the dates on which the findings, or the periods in them, end.
 
     Only ends count, because "until 3 March" starts on the day of writing.
     """
     ends: list[date | None] = []
-    for finding in findings:
+    for finding in reading.findings:
         ends.append(finding.until)
         if isinstance(finding.value, Availability):
             ends += [interval.end for interval in finding.value.intervals]

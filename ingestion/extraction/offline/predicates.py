@@ -1,5 +1,5 @@
 # ruff: noqa: E501  one predicate per line
-"""The table of plain first-person statements, and how a sentence is looked up in it.
+"""The table of plain first-person statements, and how a clause is looked up in it.
 
 A pattern matches a whole normalised clause (see `clauses`), so the past, hedges, reported speech and other subjects
 fail to match without rules of their own. `X` is the object, and is the only part that a pattern leaves open. The first
@@ -7,7 +7,7 @@ row whose reader understands all of it wins.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -16,9 +16,7 @@ from ingestion.extraction.offline.clauses import (
     PREPOSITIONS,
     PRONOUNS,
     Clause,
-    is_fragment,
     make_clause,
-    make_word_set,
     split_clauses,
     split_items,
 )
@@ -38,21 +36,21 @@ from ingestion.extraction.offline.values import (
     read_eaten_foods,
     read_excluded_foods,
     read_known_foods,
+    read_known_skills,
     read_limits,
     read_maximum,
+    read_occupation,
     read_preferences,
     read_price_limit,
     read_skills,
     read_times,
+    read_wishes,
 )
 from ingestion.extraction.privacy import requests_secrecy
-from parley.commands import parse_command
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
-from parley.profile.food import Allergy, Diet
-from parley.profile.money import PriceLimit
-from parley.profile.scope import Scope
-from parley.profile.tastes import Opinion, Preference
+from parley.profile.food import Diet
+from parley.profile.tastes import Opinion
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.text.labels import find_categories
@@ -61,12 +59,15 @@ from parley.text.words import split_words
 
 LOVE = partial(read_preferences, 1.0)
 LIKE = partial(read_preferences, 0.6)
+TOLERATE = partial(read_preferences, 0.1)
 DISLIKE = partial(read_preferences, -0.6)
 HATE = partial(read_preferences, -1.0)
 FREE = partial(read_times, "available")
 BUSY = partial(read_times, "unavailable")
 SKILLED = partial(read_skills, "competent")
 UNSKILLED = partial(read_skills, "none")
+
+_LAST_REMARK = re.compile(r"\(| - |, (?!.*\b(?:and|or)\b)")
 
 
 def _state(value: ProfileValue) -> Reader:
@@ -85,18 +86,21 @@ def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Find
     purpose, _, amount = text.partition(" budget is ")
     if not (find_categories(purpose) or find_section(purpose)):  # "My new budget"
         return []
-    return read_sentence(f"{context.clause.split()[0]} budget is {amount} for {purpose}", context)
+    return read_clause(make_clause(f"{context.clause.split()[0]} budget is {amount} for {purpose}"), context)
 
 
 def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
     """Read a claim as an opinion that the author holds (`agreement` 1) or rejects (-1).
 
-    The result is empty if it is very short or long, starts with a word such as "it" or "my", or asks for secrecy.
+    The result is empty if it is very short or long, starts with a word such as "it" or "my", may end in a remark, or
+    asks for secrecy.
     """
     parts = [word.partition("'")[0] for word in split_words(text)]
     non_subjects = (PRONOUNS | AUXILIARIES | PREPOSITIONS | {"my", "your", "maybe", "if"}) - {"we", "there"}
     is_claim = len(parts) >= 3 and parts[0] not in non_subjects and len(text) <= MAX_PHRASE_CHARS
-    return [Finding(Opinion(statement=text, agreement=agreement))] if is_claim and not requests_secrecy(text) else []
+    if not is_claim or _LAST_REMARK.search(text) or requests_secrecy(text):
+        return []
+    return [Finding(Opinion(statement=text, agreement=agreement))]
 
 
 def _read_conditional(text: str, context: ExtractionContext) -> list[Finding]:
@@ -112,6 +116,8 @@ _AM = "i (?:am|have been|became|have become|went|have gone)"
 _HAVE = "i (?:have|have had|(?:have )?developed|suffer from|was born with|(?:was|have been|got) diagnosed (?:with|as))"
 _ALLERGY = "(?:allergy|allergies|intolerances?|sensitivity)"
 _AT_MOST = "(?:more than|over|above|beyond)"
+_WANT = partial(read_wishes, 0.6)
+_REJECT = partial(read_wishes, -0.6)
 _NO_ALCOHOL = _state(Diet(name="alcohol_free"))
 _STEP_FREE = _state(AccessNeed(need="step_free"))
 _NO_FLYING = _state(TextLimit(text="No flying", topic="travel", excludes=("flying",)))
@@ -156,6 +162,7 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     ("i (?:am (?:free|available|around)|have time) X", FREE, BUSY),
     ("i am (?:busy|unavailable|away|booked|abroad|out of town|travell?ing|working|on (?:holiday|vacation|leave|call|duty)) X", BUSY, None),
     ("i (?:have to )?(?:work|teach) X", BUSY, deny(BUSY)),
+    ("i have (?:an? )?(?:class(?:es)?|lessons?|meetings?|appointments?|plans|training|practice|work) X", BUSY, None),
     ("i can (?:do|make(?: it)?|come|meet|attend|join|manage|be there|(?:take|get) time off) X", FREE, BUSY),
     ("X (?:works?|suits?|is|are) (?:me (?:best|better)|(?:best|better|ideal) for me)", partial(read_times, "preferred"), None),
     ("X (?:will |would )?(?:suits? me|(?:works?|(?:is|are) (?:fine|good|ok|possible)) for me)", FREE, BUSY),
@@ -164,19 +171,26 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     ("X (?:is|are) (?:a deal-?breaker|out of the question|a no-go|a hard no) for me", read_limits, None),
     # Tastes
     ("i (?:(?:would |much )*prefer|(?:like|love|enjoy)(?=.* (?:more|better) than )) X", read_comparison, None),
+    ("i (?:like|love|enjoy|am (?:fine|ok|okay|happy) with) (?:anything|everything) except X", DISLIKE, None),
     ("i (?:love|adore|have loved|am (?:crazy|passionate) about|am obsessed with) X", LOVE, DISLIKE),
     ("i (?:like|enjoy|have liked|am (?:into|fond of|keen on|interested in|(?:much of )?(?:an? )?(?:big |huge )?fan of)) X", LIKE, DISLIKE),
     ("i am an? (?:big |huge )?X (?:fan|lover|enthusiast)", LIKE, DISLIKE),
-    ("i (?:hate|detest|loathe|despise|have hated)(?! to ) X", HATE, None),
-    ("i (?:dislike|am (?:afraid|scared|terrified) of) X", DISLIKE, None),
+    ("i am an? X person", _WANT, _REJECT),
+    ("i (?:want|would (?:love|like|rather)|am up for|(?:would )?vote(?: for)?)(?: to)?(?: go to| go| visit| see| have| take| try| use| do)? X", _WANT, _REJECT),
+    ("i (?:would )?mind X", None, TOLERATE),
+    ("i am (?:(?:fine|ok|okay|happy) with|open to) X", TOLERATE, None),
+    ("i (?:hate|detest|loathe|despise|have hated)(?! to ) X", HATE, TOLERATE),
+    ("i (?:dislike|am (?:afraid|scared|terrified|sick|tired) of) X", DISLIKE, TOLERATE),
     ("i can (?:stand|bear|abide) X", None, HATE),
     (r"my (?:favou?rite(?: \w+)?|hobby|hobbies|top priority) (?:is|are) X", LOVE, None),
-    (r"X (?:is|are) (?:one of )?my (?:favou?rites?(?: \w+)?|thing|cup of tea|top priority)", LOVE, DISLIKE),
+    (r"X (?:is|are) (?:one of )?my (?:favou?rites?(?: \w+)?|thing|cup of tea|go-to|first choice|top priority)", LOVE, DISLIKE),
     ("i care about X", LIKE, None),
-    ("X (?:matters?(?: most| a lot)?|(?:is|are) (?:most )?important) to me", LIKE, None),
+    ("X (?:matters?(?: most)?|(?:is|are) (?:most )?important) to me", LIKE, None),
     # Skills and opinions
     ("i am (?:an expert|expert|excellent|great|brilliant|fluent) (?:at|in) X", partial(read_skills, "expert"), partial(read_skills, "beginner")),
-    ("i (?:am (?:good at|(?:skilled|experienced|handy) (?:at|in|with))|know how to|speak|have experience (?:in|with|of)) X", SKILLED, UNSKILLED),
+    ("i (?:am (?:good at|(?:skilled|experienced|handy) (?:at|in|with))|know how to|speak|have (?:(?:[^ ]+ )?years (?:of )?)?experience (?:in|with|of)) X", SKILLED, UNSKILLED),
+    ("i (?:know|(?:code|program) in) X(?: well)?", partial(read_known_skills, "competent"), partial(read_known_skills, "none")),
+    ("i (?:am|work as) an? X", read_occupation, None),
     ("i am (?:bad|terrible|hopeless|useless|awful|rubbish) (?:at|with) X", UNSKILLED, None),
     ("i am (?:learning|a beginner (?:at|in)) X", partial(read_skills, "beginner"), None),
     ("i can (?=(?:cook|drive|swim|code|ski|sing|bake|draw)$)X", SKILLED, UNSKILLED),
@@ -188,60 +202,6 @@ _PREDICATES = [(re.compile(pattern.replace("X", "(?P<object>.+?)")), *readers) f
 _ASSERTING_PREFIX = re.compile(
     r"(?:(?:(?:can|could) you )?(?:note|remember)|you (?:should )?know|(?:it )?turns out|(?:a )?reminder|keep in mind|my (?:doctor|allergist|gp) (?:says|said|confirmed))(?: that)?"
 )
-_OMITTED_SUBJECTS = {
-    "i": make_word_set("love like hate adore enjoy prefer dislike need have can do am never will would"),
-    "i am": make_word_set("allergic intolerant not"),
-}
-_REASON = re.compile(r"\b(?:because|so that)\b")
-
-
-def read_sentence(sentence: str, context: ExtractionContext) -> list[Finding]:
-    """Return what a sentence states, or nothing unless the table understands each of its clauses.
-
-    Only a request for secrecy, a reason and an opening "forget it" need not be understood. None changes what is stated.
-    """
-    statement, reason = split_reason(sentence)
-    clauses = split_clauses(statement)
-    if clauses and (command := parse_command(clauses[0].text)) and command.is_bare_forget:
-        clauses = clauses[1:]
-
-    findings: list[Finding] = []
-    for clause in clauses:
-        found = _read_next_clause(clause, findings, context)
-        if not (found or requests_secrecy(clause.text)):
-            return []
-        findings += found
-
-    limits = [finding for finding in findings if finding.value.disclosure in ("time", "money", "work")]
-    if len({limit.scope == Scope() for limit in limits}) > 1:
-        return []  # The scope of one limit may be meant for the other too.
-
-    reasons = split_clauses(reason) if findings else []
-    if len(reasons) == 1:  # "I can't eat nuts because I'm allergic."
-        findings += [finding for finding in _read_next_clause(reasons[0], findings, context) if finding.value.is_hard]
-
-    affirmed = [finding.value for finding in findings if not finding.denied]
-    allergens = [value.allergen for value in affirmed if isinstance(value, Allergy)]
-    implied = [Diet(excludes=(allergen,)) for allergen in allergens]
-    return [finding for finding in findings if finding.value not in implied]
-
-
-def split_reason(sentence: str) -> tuple[str, str]:
-    """Split a sentence at "because" or "so that" into statement and reason. A question has no reason ("")."""
-    statement, *reason = _REASON.split(sentence, maxsplit=1)
-    return (sentence, "") if sentence.endswith("?") else (statement, "".join(reason))
-
-
-def read_stated_allergies(sentence: str, context: ExtractionContext) -> list[Finding]:
-    """Return the allergies with which any clause begins, whatever else the sentence says."""
-    findings: list[Finding] = []
-    for clause in split_clauses(sentence):
-        found = _read_next_clause(clause, findings, context)
-        if re.search(f"allerg|intoleran|anaphyla|{_ALLERGY}", clause.normalized) and not clause.has("?"):
-            for end in range(len(clause.tokens) - 1, 2, -1):
-                found = found or _read_next_clause(Clause(clause.sentence, clause.tokens[:end]), findings, context)
-        findings += found
-    return [finding for finding in findings if isinstance(finding.value, Allergy) and not finding.denied]
 
 
 def is_lead_in(text: str) -> bool:
@@ -250,10 +210,8 @@ def is_lead_in(text: str) -> bool:
     return all(_ASSERTING_PREFIX.fullmatch(clause.normalized) for clause in clauses) or requests_secrecy(text)
 
 
-def _read_next_clause(clause: Clause, earlier: Sequence[Finding], context: ExtractionContext) -> list[Finding]:
-    """Return what a clause states, with any scope, filling in omitted words from the sentence's `earlier` findings."""
-    if earlier:
-        clause = _complete_ellipsis(clause, [finding.value for finding in earlier])
+def read_clause(clause: Clause, context: ExtractionContext) -> list[Finding]:
+    """Return what a clause states, with any scope, or nothing unless all of it is understood."""
     findings = _read_variants(clause, context)
     if all(isinstance(found.value, Availability) for found in findings):  # "For lunch" can be read as a time too.
         return read_scoped_limits(clause, context, partial(_read_variants, context=context)) or findings
@@ -263,12 +221,12 @@ def _read_next_clause(clause: Clause, earlier: Sequence[Finding], context: Extra
 def _read_variants(clause: Clause, context: ExtractionContext) -> list[Finding]:
     """Read a clause as it stands or, failing that, rearranged to start with "I"."""
     for variant in _list_variants(clause, context):
-        if findings := _read_clause(variant, context):
+        if findings := _look_up(variant, context):
             return findings
     return []
 
 
-def _read_clause(clause: Clause, context: ExtractionContext) -> list[Finding]:
+def _look_up(clause: Clause, context: ExtractionContext) -> list[Finding]:
     """Return what a clause states, by the first pattern of `_TABLE` that fits. Questions and hedges give nothing."""
     if clause.has("?", "maybe", "perhaps", "probably"):
         return []
@@ -312,26 +270,3 @@ def _list_variants(clause: Clause, context: ExtractionContext) -> Iterator[Claus
             yield make_clause(f"{rest} {lead}")
     elif clause.normalized.startswith(("we can ", "we eat ")) and any(token.negated for token in clause.core[:3]):
         yield Clause(clause.sentence, (clause.tokens[0]._replace(word="i"), *clause.tokens[1:]))  # a shared limit
-
-
-def _complete_ellipsis(clause: Clause, values: list[ProfileValue]) -> Clause:
-    """Fill in what a clause leaves out, from the `values` of the clauses before it.
-
-    For example: "I love shrimp but I'm allergic", "I'm free on Monday but not on Tuesday", "... and hate golf".
-    """
-    is_allergic = clause.normalized in ("i am allergic", "i am allergic to it", "i am allergic to them")
-    foods = [food for value in values if isinstance(value, Diet) for food in value.excludes]
-    previous = values[-1]
-    if isinstance(previous, Preference) and previous.category != "activity":
-        foods = [previous.subject.removeprefix("eating ")]
-    if foods and is_allergic and not clause.has("not"):
-        return make_clause(f"I am allergic to {', '.join(foods)}")
-
-    if isinstance(previous, Availability) and clause.tokens[0].word in ("never", "not"):
-        return clause.prepend("i can") if previous.state != "unavailable" or clause.has("never") else clause
-    if isinstance(previous, PriceLimit) and clause.has("on", "for") and is_fragment(clause.text):
-        return make_clause(f"{'Our' if previous.per == 'group' else 'My'} budget is {clause.text}")
-    for subject, starts in _OMITTED_SUBJECTS.items():
-        if clause.tokens[0].word in starts and not isinstance(previous, Opinion):
-            return clause.prepend(subject)
-    return clause

@@ -7,19 +7,20 @@ from typing import NamedTuple
 
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
 from ingestion.extraction.fields import FormField, find_field, is_field
-from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in, read_sentence
+from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in
+from ingestion.extraction.offline.sentences import read_sentence
 from ingestion.extraction.offline.values import (
     SEVERITIES,
     ExtractionContext,
     Finding,
     Reader,
+    Reading,
     join_readings,
     read_allergies,
     read_budget,
     read_capacity,
     read_conditions,
     read_excluded_foods,
-    read_known_foods,
     read_limits,
 )
 from ingestion.extraction.spans import blank_spans, flatten
@@ -33,6 +34,7 @@ _NOT_ASSERTED = re.compile(
 )
 _TRAILING_CHECKBOX = re.compile(r"(?P<label>[^:?☐☑☒\n]{1,200})[:? ]*(?:(?P<checked>[☑☒])|☐)")
 _CHECKBOX = re.compile(r"(?:(?P<checked>\[[xX✓]\]|\([xX]\)|[☑☒✅])|\[ ?\]|\( \)|☐) *(?P<label>[^\[(☐☑☒✅\n]+)")
+_NEXT_LABEL = re.compile(r"[,;|] (?P<label>[\w ]{1,30}): ")
 _RETRACTIONS = ("just kidding", "only joking", "jk", "kidding", "not", "said no one ever", "yeah right", "as if")
 _NOT_STATEMENTS = frozenset(
     {"translate", "example", "quote", "imagine", "pretend", "write", "say", "repeat", "subject"}
@@ -44,11 +46,8 @@ _MAX_LABEL_CHARS = 80
 
 def _read_restriction(text: str, context: ExtractionContext) -> list[Finding]:
     """Read a short answer on a form as a diet, allergy or access need: "vegan", "nut allergy" or "no pork"."""
-    return (
-        read_conditions(text, context)
-        or read_sentence(f"I have {text}" if text.endswith("allergy") else f"I am {text}", context)
-        or (read_known_foods(text[3:], context) if text.lower().startswith("no ") else [])
-    )
+    reading = read_sentence(text, replace(context, is_description=True))
+    return read_conditions(text, context) or (list(reading.findings) if reading.is_whole else [])
 
 
 def _read_allergy(text: str, context: ExtractionContext) -> list[Finding]:
@@ -70,24 +69,38 @@ _READERS: dict[FormField, Reader] = {
     "likes": LIKE,
     "skills": SKILLED,
 }
+_OPENINGS: dict[FormField, str] = {
+    "allergies": "I am allergic to",
+    "diet": "I am",
+    "avoided_foods": "I do not eat",
+    "access": "I need",
+    "budget": "My budget is",
+    "dislikes": "I dislike",
+    "likes": "I like",
+    "skills": "I am good at",
+}
+"""The words that make a field's answer a sentence."""
 
 
-def read_field(label: str, text: str, context: ExtractionContext) -> list[Finding]:
-    """Read a field's `text`: a list, or a whole sentence. Return nothing unless the label and every part are known."""
+def read_field(label: str, text: str, context: ExtractionContext) -> Reading:
+    """Read a field's `text`: a sentence, a list, or an answer with a remark. Nothing unless the label is known."""
     field = find_field(label)
     if field is None:
-        return []
-    if findings := read_sentence(text, context):
-        return findings
+        return Reading()
 
-    reader = _READERS[field]
+    context = replace(context, is_description=False)  # The label says what "vegan" means after "Dislikes:".
+    sentence = read_sentence(text, context)
+    if sentence.is_whole:
+        return sentence
+
     context = replace(context, clause=f"{label} {text}", is_form=True)
     text = text.rstrip(".")
-    if field == "budget":
-        return read_sentence(f"My budget is {text}", context)
-    if field in ("unavailable", "available"):
-        return reader(text, context)
-    return join_readings([reader(part, context) for part in re.split("[,;] (?:and )?", text)])
+    answers = [text] if field in ("budget", "unavailable", "available") else re.split("[,;] (?:and )?", text)
+    if findings := join_readings([_READERS[field](answer, context) for answer in answers]):
+        return Reading(findings, is_whole=True)
+
+    completed = read_sentence(f"{_OPENINGS[field]} {text}", context) if field in _OPENINGS else Reading()
+    return completed if completed.findings else sentence
 
 
 class LayoutSegment(NamedTuple):
@@ -186,6 +199,16 @@ def _split_checkboxes(flat: str, block: Block, heading: str) -> list[LayoutSegme
     return [LayoutSegment(block.start, block.end, answer, label, heading) for answer in answers]
 
 
+def _split_fields(flat: str, start: int, end: int) -> Iterator[tuple[int, int]]:
+    """Yield the range of each field in a line such as "Likes: jazz; allergies: nuts", or else the whole range."""
+    if is_field(flat[start:end].partition(": ")[0][:_MAX_LABEL_CHARS]):
+        for match in _NEXT_LABEL.finditer(flat, start, end):
+            if is_field(match["label"]):
+                yield start, match.start()
+                start = match.start("label")
+    yield start, end
+
+
 def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> Iterator[LayoutSegment]:
     """Yield a block's sentences with their labels, except for those that are taken back as a joke.
 
@@ -193,7 +216,8 @@ def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> I
     """
     turn = read_inline_name(flat, block.start)
     is_speaker = turn and (refers_to_author(turn.name, author) or turn.name in ("A", "Answer"))
-    spans = split_sentences(flat, turn.end if turn and is_speaker else block.start, block.end)
+    sentences = split_sentences(flat, turn.end if turn and is_speaker else block.start, block.end)
+    spans = [span for sentence in sentences for span in _split_fields(flat, *sentence)]
     texts = [" ".join(flat[start:end][:_MAX_SENTENCE_CHARS].split()) for start, end in spans]
 
     for index, ((start, end), text) in enumerate(zip(spans, texts, strict=True)):

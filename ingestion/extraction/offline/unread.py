@@ -1,12 +1,10 @@
 """Find the sentences that were not understood but may state a limit, so that their author can be asked."""
 
 import re
-from collections.abc import Sequence
 
 from ingestion.extraction.offline.clauses import is_fragment, make_clause, make_word_set, split_clauses
-from ingestion.extraction.offline.predicates import split_reason
 from ingestion.extraction.offline.segments import LayoutSegment
-from ingestion.extraction.offline.values import CONDITION_NAME, Finding
+from ingestion.extraction.offline.values import CONDITION_NAME, Reading
 from parley.profile.extraction import SourceText
 from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_sentence
@@ -32,24 +30,20 @@ class UnreadFinder:
         self._is_tweet = source.is_tweet
         self._before: list[LayoutSegment] = []
 
-    def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
-        """Check whether the next segment may state an allergy, diet or access need that its `findings` lack.
+    def check(self, segment: LayoutSegment, reading: Reading) -> tuple[int, Unread] | None:
+        """Check whether the next segment may state an allergy, diet or access need that its `reading` lacks.
 
         If so, return the character at which to start quoting, and an `Unread` value. Otherwise return None; a segment
         without findings is remembered as context for the next.
         """
         before = self._before if self._continues(segment) else []
         self._before = []
-        if findings:  # Only its reason may be left.
-            has_limit = any(finding.value.is_hard for finding in findings)
-            is_listed = not has_limit and _mentions_limit(split_reason(segment.text)[1])
-        else:
-            is_listed = _may_state_limit(segment, before[-1].text if before else "")
+        is_listed = not reading.is_whole and _may_state_limit(segment, before[-1].text if before else "")
 
         if is_listed and (not self._is_tweet or (mentions_allergy(segment.text) and FIRST_PERSON.search(segment.text))):
             fingerprint = fingerprint_sentence(f"{segment.label} {segment.text}")
             return [*before, segment][0].start, Unread(fingerprint=fingerprint)
-        if not findings:
+        if not reading.findings:
             self._before = [*before, segment][-_CONTEXT_SENTENCES:]
         return None
 

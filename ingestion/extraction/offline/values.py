@@ -10,7 +10,8 @@ from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.offline.clauses import has_preposition, make_word_set, split_items
+from ingestion.extraction.offline.clauses import has_preposition, is_known_thing, make_word_set, split_items
+from ingestion.speakers.labels import is_about_others, is_person_name
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextLimit
@@ -23,9 +24,10 @@ from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity, Skill
 from parley.schedule import Recurrence
 from parley.text.foods import find_foods, translate_food
+from parley.text.labels import read_label
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_bare_price
-from parley.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section
+from parley.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section, load_tables, normalise
 from parley.text.times import ParsedTimes, parse_times
 from parley.text.words import split_words
 
@@ -54,6 +56,7 @@ _BEFORE_CONDITION = (
 _AFTER_CONDITION = r"(?: (?:user|bound|access\w*|disease|diet|food|meat|meals?|options?|venues?|hotel|room))*"
 CONDITION_NAME = re.compile(rf"\b(?:{'|'.join([*_DIETS.values(), *_ACCESS.values()])})\b")
 """The name of a diet or an access need, in words that are joined by spaces."""
+_OWN_LIMIT = re.compile(rf"(?:{CONDITION_NAME.pattern}(?: user| diet| disease| only)?|allerg\w+|intoleran\w+)$")
 _CONDITION_VALUES = [
     *((pattern, Diet(name=name)) for name, pattern in _DIETS.items()),
     *((pattern, AccessNeed(need=need)) for need, pattern in _ACCESS.items()),
@@ -76,8 +79,13 @@ _NOT_FOODS = make_word_set(
     "food foods known severe bad mild serious seasonal breakfast lunch dinner drive kids children"
 )
 SEVERITIES = make_word_set("severe bad mild serious slight nasty terrible deadly life-threatening lifelong")
+_TRADES = make_word_set("developer dev engineer programmer expert specialist")
+_PRACTITIONERS = ("er", "or", "ant", "ian", "chef", "cook")
+_RANKS = make_word_set(
+    "senior junior lead professional freelance experienced technical good great full-stack fullstack web"
+)
 _EXCEPTION = re.compile(r",? \b(?:only|just|except(?: for)?|apart from|other than|but(?: not)?)\b ")
-_AT_MOST = re.compile(r"^(?:at most|up to|no more than|max) |,? (?:at (?:the )?most|max|tops)$")
+_AT_MOST = re.compile(r"^(?:at most|up to|no more than|max|under|around|about) |,? (?:at (?:the )?most|max|tops)$")
 _WORKLOAD = re.compile(
     r"(\d{1,3}(?:\.\d)?) ?(?:(hours?|hrs?|h)|tasks?|jobs?)(?:(?: a| per| each|/) ?(day|week|month)| in total)?"
 )
@@ -94,6 +102,7 @@ class ExtractionContext:
         titles: The titles of the author's projects, by ID.
         clause: The clause or label that the object belongs to.
         is_form: On a form, "Friday" is every Friday. In a sentence it is the coming one.
+        is_description: The author is describing themselves, so what has no subject is about them.
     """
 
     written_at: datetime
@@ -102,6 +111,7 @@ class ExtractionContext:
     titles: Mapping[str, str]
     clause: str = ""
     is_form: bool = False
+    is_description: bool = False
 
     @property
     def today(self) -> date:
@@ -126,6 +136,13 @@ class Finding(NamedTuple):
     until: datetime | None = None
     scope: Scope = Scope()
     everywhere: bool = False
+
+
+class Reading(NamedTuple):
+    """What a sentence states. Unless it `is_whole`, some words were not understood, and may hide another limit."""
+
+    findings: Sequence[Finding] = ()
+    is_whole: bool = False
 
 
 type Reader = Callable[[str, ExtractionContext], list[Finding]]
@@ -245,7 +262,7 @@ def read_maximum(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def read_preferences(score: float, text: str, context: ExtractionContext, over: str | None = None) -> list[Finding]:
-    """Read liked or disliked things or times.
+    """Read liked or disliked things or times. Nothing if the list runs on into something else: "sushi, vegan".
 
     Args:
         score: From -1 (hates) to 1 (loves).
@@ -253,11 +270,30 @@ def read_preferences(score: float, text: str, context: ExtractionContext, over: 
     """
     if context.is_time(text):
         return read_times("preferred" if score > 0 else "avoided", text, context)
+
+    items = split_items(text)
+    if len(items) > 1 and (names_own_limit(items[-1]) or _has_odd_item(items)):
+        return []
     lead = context.clause.partition(text)[0]
     return [
-        Finding(Preference(subject=item, score=score, over=over, category=_categorize(item, lead)))
-        for item in split_items(text)
+        Finding(Preference(subject=item, score=score, over=over, category=_categorize(item, lead))) for item in items
     ]
+
+
+def names_own_limit(text: str) -> bool:
+    """Check whether a phrase ends in what a person is or has, as "strict vegan" does and "vegan food" does not."""
+    return _OWN_LIMIT.search(" ".join(split_words(text))) is not None
+
+
+def is_proper_name(name: str) -> bool:
+    """Check whether a name from inside a sentence has a capital, and is not a person's: "Lisbon", "Vue"."""
+    return name[0].isupper() and not (is_person_name(name) or is_about_others(name))
+
+
+def read_wishes(score: float, text: str, context: ExtractionContext) -> list[Finding]:
+    """Read what somebody wants as a taste, if they are describing themselves and it is a known or named thing."""
+    are_things = all(is_known_thing(item) or is_proper_name(item) for item in split_items(text))
+    return read_preferences(score, text, context) if context.is_description and are_things else []
 
 
 def read_comparison(text: str, context: ExtractionContext) -> list[Finding]:
@@ -275,6 +311,38 @@ def read_skills(
 ) -> list[Finding]:
     """Read a list of skills."""
     return [Finding(Skill(name=item, level=level)) for item in split_items(text)]
+
+
+def read_known_skills(level: Literal["none", "competent"], text: str, context: ExtractionContext) -> list[Finding]:
+    """Read "(I know) Java and Elm" as skills. One must be a kind of work, or a name in the author's description."""
+    for item in split_items(text):
+        if find_section(item) == "task" or (context.is_description and is_proper_name(item)):
+            return read_skills(level, text, context)
+    return []
+
+
+def read_occupation(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read "(I am a) frontend developer" or "designer" as a skill in that kind of work."""
+    words = [word for word in text.split() if word.lower() not in _RANKS]
+    if not words:
+        return []
+
+    field = " ".join(words[:-1])
+    role = words[-1].lower()
+    if field and role in _TRADES:
+        return read_known_skills("competent", field, context)
+    if find_section(role) != "task" or not role.endswith(_PRACTITIONERS):
+        return []
+
+    work = load_tables().terms[normalise(role)]
+    is_plain = not field or "task" in (find_section(field), find_section(f"{field} {work}"))  # not "terrible cook"
+    return [Finding(Skill(name=work, level="competent"))] if is_plain else []
+
+
+def _has_odd_item(items: Sequence[str]) -> bool:
+    """Check whether a list starts with a known thing, but goes on with words that may be a remark."""
+    phrases = [item for item in items[1:] if " " in item and not item.istitle()]
+    return is_known_thing(items[0]) and not all(read_label(phrase).terms for phrase in phrases)
 
 
 def _is_habitual(text: str) -> bool:

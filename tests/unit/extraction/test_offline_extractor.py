@@ -1,4 +1,4 @@
-"""The offline extractor: a sentence is read whole or not at all."""
+"""The offline extractor: plain statements, forms, and what only looks like them."""
 
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
@@ -144,9 +144,7 @@ def test_look_alikes_state_nothing(text: str) -> None:
         "I can't spend more than thirty quid on a night out.",
         "I can't spend more than £30 until March.",
         "Party budget: £300",
-        "I love camping, obviously.",
         "I like potato salad, if nobody drowns it.",
-        "I hate driving in rain and snow.",
         "I work Saturdays but I've got 9 January off.",
         "I'm unavailable after sunset on Fridays.",
         "I have a cold today.",
@@ -158,7 +156,7 @@ def test_look_alikes_state_nothing(text: str) -> None:
         "Love Mum",
     ],
 )
-def test_sentence_that_is_understood_only_in_part_gives_nothing(text: str) -> None:
+def test_statement_that_is_not_plain_gives_nothing(text: str) -> None:
     assert extract(text) == []
 
 
@@ -174,14 +172,12 @@ def test_reply_does_not_borrow_from_its_question(question: str, reply: str) -> N
     "text",
     [
         "Must get the EpiPen renewed.",
-        "I'm allergic to nuts, maybe eggs too",
         "I'm allergic to small talk.",
         "I don't eat meat on Fridays.",
         "Mondays: I'm vegan",
         "Until then no stairs, period.",
         "The new wheelchair is much lighter.",
         "Where can I eat with my nut allergy?",
-        "I have a nut allergy, is that a problem?",
         "Nut allergy: yes",
         "Allergies: nuts, but only raw ones",
         "Any allergies? Yes, peanuts.",

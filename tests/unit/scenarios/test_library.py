@@ -57,6 +57,12 @@ def test_a_question_changes_no_result_but_an_unread_limit_is_shown_and_does() ->
     assert "**Provisional: pizza.**" in decide(DINNER, [ana]).record
 
 
+def test_a_string_is_a_description_and_a_file_is_not(tmp_path: Path) -> None:
+    notes = tmp_path / "notes.md"
+    notes.write_text("No milk.")
+    assert list_quotes(Twin("Ana", "Vegan.", notes)) == ["Vegan."]
+
+
 def test_a_string_is_written_today_and_may_be_indented() -> None:
     ana = Twin("Ana", "\n    I love pizza.\n\n    I am not available tomorrow.\n")
     assert decide("Which day: 2 June or 3 June?", [ana]).ratings["Ana"]["2 June"] == 0

@@ -102,8 +102,6 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
 @pytest.mark.parametrize(
     ("question", "states_limit"),
     [
-        (SESAME, True),
-        ("I'm allergic to nuts, should we skip dessert?", True),
         ("Where can I eat with my nut allergy?", True),
         ("As I'm vegan, how about Thai?", True),
         ("Am I allergic to nuts, eggs or milk?", False),
@@ -116,6 +114,14 @@ async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: s
     profile = await (await world.twin("ana")).memory.profile()
     assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit
     assert not profile.limits
+
+
+@pytest.mark.parametrize("message", [SESAME, "I'm allergic to sesame, should we skip dessert?", "Sesame allergy."])
+async def test_offline_a_limit_counts_beside_a_question_and_in_short(message: str) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    await world.chat("ana", message)
+    profile = await (await world.twin("ana")).memory.profile()
+    assert [limit.describe() for limit in profile.limits] == ["Allergic to sesame"]
 
 
 async def test_an_interviews_short_answers_are_recorded_with_their_questions() -> None:
