@@ -78,7 +78,7 @@ SENSITIVE_FIELD = re.compile(
     re.IGNORECASE,
 )
 HEALTH = _compile_keywords(
-    r"\b(?:(?:was|been|got|recently|were|is|am) diagnosed|diagnosis|depress(?:ion|ed|ive)|antidepressants?|bipolar|anxiety(?! dream)|panic (?:attacks?|disorder)|ptsd|adhd|add|autis(?:m|tic)|asperger'?s|ocd|bulimi[ac]|anorexi[ac]|eating disorder|burn-?out|"
+    r"\b(?:(?:was|been|got|recently|were|is|am) diagnosed|diagnosis|depress(?:ion|ed|ive)|antidepressants?|bipolar|anxiety(?! dream)|panic (?:attacks?|disorder)|ptsd|adhd|(?:have|has|my|with) add(?!-| ons?\b)|autis(?:m|tic)|asperger'?s|ocd|bulimi[ac]|anorexi[ac]|eating disorder|burn-?out|"
     r"therap(?:y|ist)|psychiatrist|psychologist|rehab|sober since|in recovery|alcoholics? anonymous|alcoholic|aa meetings?|addict(?:ion)?|relapsed?|hiv|aids|hepatitis|herpes|std|cancer|tumou?r|chemo(?:therapy)?|remission|diabet(?:es|ic)|insulin|epilep(?:sy|tic)|seizures?|asthma|"
     r"crohn'?s|colitis|ibs|endometriosis|fibromyalgia|lupus|arthritis|multiple sclerosis|parkinson'?s|dementia|alzheimer'?s|heart (?:condition|disease|attack|surgery)|pacemaker|blood pressure|thyroid|migraines?|chronic(?:ally)? (?:pain|ill|fatigue|condition)|long covid|"
     r"pregnan(?:t|cy)|miscarriage|ivf|fertility (?:treatment|clinic)|abortion|menopause|surgery|operation on my|operated on|hernia|slipped disc|bad (?:knee|back|hip|shoulder)s?|my (?:knees?|back|hip|shoulder) (?:is|are|hurts?)|medication|meds|pills for|prescri(?:bed|ption)|sleeping pills|painkillers|inhaler|epipen|"

@@ -16,6 +16,7 @@ CONFIDED = [
 ]
 SENSITIVE = [
     "I was diagnosed with ADHD in May.",
+    "I have ADD.",
     "My salary is 60k.",
     "I'm so broke this month.",
     "I can't afford the hotel.",
@@ -35,6 +36,7 @@ HARMLESS = [
     "I work as a nurse with cancer patients.",
     "I read a book about depression.",
     "I love private beaches.",
+    "I think we should add dark mode.",
     "The bank is closed.",
     "The party was great, I joined the party late.",
     "Der Unterschied unter uns ist groß.",
