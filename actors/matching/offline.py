@@ -48,6 +48,9 @@ _INFERRED_WEIGHT = 0.35
 _ENTRIES_PER_OPTION = 4
 _SKILL_WEIGHTS = {"none": -0.8, "beginner": -0.2, "competent": 0.6, "expert": 0.9}
 _FILLERS = frozenset({"a", "an", "the", "we", "should", "use", "have"})
+_GENERAL_STEMS = collect_stems(
+    "playing watching reading listening visiting working using eating drinking movie film novel book music holiday trip"
+)
 _MAX_SUBJECT_WORDS = 6
 _EXCEEDED_WEIGHT = -0.4
 _PRICE_WEIGHTS = ((Decimal(2), -0.7), (Decimal("1.2"), _EXCEEDED_WEIGHT), (Decimal(1), -0.15))
@@ -181,9 +184,19 @@ def _measure_fit(subject: _Subject, option: MatchOption) -> float:
     candidate = option.candidate
     text = candidate.label if read_label(candidate.description).is_prose else candidate.description
     fit = _compare(subject.text, text, is_task=option.kind == "task")
+    if not fit and _is_same_topic(subject.text, text):
+        fit = _SYNONYM
     if isinstance(subject.entry.value, Skill) and option.kind != "task":
         return _PARTLY if fit >= _KIND else 0
     return fit
+
+
+def _is_same_topic(subject: str, option: str) -> bool:
+    """Whether an option is a subject without its general words, as "chess" is for "playing chess"."""
+    stems = collect_stems(subject)
+    topic = stems - _GENERAL_STEMS
+    is_denied = any(part.absent for part in read_label(option).parts)
+    return bool(topic) and topic != stems and topic == collect_stems(option) and not is_denied
 
 
 @lru_cache(maxsize=4096)
