@@ -62,19 +62,19 @@ _UNAVAILABLE = Answer(
     missing_sources=("memories",),
 )
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
-_WITHHELD = "I will not use that message in decisions. Other people never see what you write in this chat."
-_NAMING = "Your profile shows who may hear each entry."
+_WITHHELD = "I will not use that message in decisions. Other people never see this chat."
+_RELEASING = "Under Sources on your twin's page, you choose in which projects I may speak from each source."
 _NOT_FOUND = {
     "forget": "I found nothing to forget.",
     "keep_private": "I found no entry to make private. Nobody else sees this chat.",
     "do_not_use": "I found no such entry, so nothing has changed.",
-    "share": f"I found no such entry that the group may not hear yet. {_NAMING}",
+    "share": f"I found no such entry that is kept back. {_RELEASING}",
 }
 _WHICH = {
     "forget": "I have forgotten nothing yet. Pick what to forget, by its number:",
     "keep_private": "I can't tell which entry you mean, so it is not private yet. Pick it by its number:",
     "do_not_use": "Nothing has changed yet. Pick what to stop using in decisions, by its number:",
-    "share": "Nothing has changed yet. Pick what the group may hear, by its number:",
+    "share": "Nothing has changed yet. Pick what I may say, by its number:",
 }
 _MAX_LISTED = 4
 _MAX_PICKABLE = 8
@@ -207,7 +207,7 @@ class CommandRunner:
                 return self._keep_private(targets)
             case "share":
                 events = self._correct(entries, "group")
-                text = f"{describe_wordings(entries)} {_NAMING}"
+                text = f"{describe_wordings(entries)} {_RELEASING}"
             case _:
                 events = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
                 text = describe_unused(entries, self.fold)

@@ -101,8 +101,8 @@ def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
 
 
 def describe_wordings(entries: Iterable[ProfileEntry]) -> str:
-    """Quote what the group may hear of these entries."""
-    return "The group may hear: " + " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
+    """Quote what the twin may say of these entries where their sources are released."""
+    return "Where you allow it, I may say: " + " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
 
 
 def describe_failure(error: LlmError) -> str:

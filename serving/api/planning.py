@@ -386,7 +386,7 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
         if names:
             notes.append(f"No {part} shared: {', '.join(names)}.")
     if notes:
-        notes.append("Members can let the group hear these in their profile, and choose “Speak for me”.")
+        notes.append("Members can tell their twin or release a source to this project, and choose “Speak for me”.")
     return ReportSection(title="Skills and hours", items=items, note=" ".join(notes))
 
 
@@ -417,5 +417,5 @@ def _explain_gaps(member: MemberBrief) -> list[str]:
     if member.mode in _MODES:
         notes.append(_MODES[member.mode])
     elif not (member.left_out or member.list_sources()):
-        notes.append("The group may hear nothing of theirs yet. They can tell their twin more.")
+        notes.append("Their twin has nothing to say here yet. They can tell it more, or release a source.")
     return notes

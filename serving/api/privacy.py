@@ -98,7 +98,7 @@ async def get_disclosure(services: Services, access: Access, uid: Uid, id: Uid) 
 async def change_disclosure(services: Services, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
     """Choose how your twin represents you in a project.
 
-    With `speak_for_me` it posts your position, and planners may read your `group` entries. With `show_me_first` only
+    With `speak_for_me` it posts your position, and answers members and planners. With `show_me_first` only
     the mediator reads your position until you send it. With `only_vote` your twin only casts sealed ballots.
 
     It speaks from what you told it, unless you took that back, and from the files and connections that you release to

@@ -64,7 +64,7 @@ class ProfileEntryOut(Schema):
     reason: str | None = Field(default=None, description="Why, in the person's words.")
     project: str | None = Field(default=None, description=PROJECT_DESCRIPTION)
     occasion: str | None = Field(default=None, description=OCCASION_DESCRIPTION)
-    audience: Audience = Field(default="self", description="Who may hear `wording`.")
+    audience: Audience = Field(default="self", description="Who may hear `wording` where its source is released.")
     wording: str = Field(default="", description="All that the group or the mediator would get of it.")
     private: bool = Field(description="Its sentence is withheld even from a project with which its file is shared.")
     unused: bool = Field(False, description="Its person said not to use it, so it counts in no room.")

@@ -111,8 +111,8 @@ class ProfileOut(Schema):
     person: PersonId
     name: str
     summary: TwinSummary
-    group: list[Source] = Field(description="All that the group may hear, in any project, by entry ID.")
-    mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
+    group: list[Source] = Field(description="All that may be said where its source is released, by entry ID.")
+    mediator: list[Source] = Field(description="What only the mediator may be told, in confidence, in any project.")
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]

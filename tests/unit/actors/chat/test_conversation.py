@@ -61,7 +61,8 @@ async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto()
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
     assert (
-        answer.text == "Recorded: Hates jazz. This replaces: Loves jazz. The group may hear: “I strongly dislike jazz.”"
+        answer.text
+        == "Recorded: Hates jazz. This replaces: Loves jazz. Where you allow it, I may say: “I strongly dislike jazz.”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]
