@@ -9,6 +9,7 @@ from actors.matching.occasions import judge_occasions
 from actors.profile.corrections import (
     build_correction,
     find_entry,
+    find_repetitions,
     plan_confirmation,
     plan_correction,
     plan_dismissal,
@@ -35,7 +36,7 @@ from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.scope import Fits
 from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
-from parley.rooms.debate import DisclosureChange
+from parley.rooms.debate import DisclosureChange, Source
 from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials
 
@@ -66,6 +67,24 @@ class ProfileEditor:
                 events = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
         return await self._memory.profile([entry])
+
+    async def list_wordings(self, ids: Collection[str]) -> list[Source]:
+        """Return the wordings of the `group` entries among these IDs."""
+        profile = await self._memory.profile()
+        entries = [entry for entry in profile.entries if entry.id in ids and entry.audience == "group"]
+        return [Source(id=entry.id, text=entry.wording) for entry in entries]
+
+    async def keep_back(self, ids: Collection[str]) -> None:
+        """Make the `group` entries among these IDs private, with all that say the same. Safe to retry."""
+        async with self._edit_lock:
+            wordings = {source.text for source in await self.list_wordings(ids)}
+            profile = self._fold.profile
+            entries = [entry for entry in profile.entries if entry.wording in wordings]
+            kept = sorted({id for entry in entries for id in find_repetitions(profile, entry)})
+            if kept:
+                transaction = new_transaction()
+                events = build_correction(self._fold, kept, "private", transaction, self._dependencies.clock.now())
+                await self._memory.commit(events, transaction)
 
     async def commit(self, new_events: Sequence[NewEvent], transaction: str) -> None:
         """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""

@@ -51,18 +51,18 @@ class Speech(Value):
     used: tuple[int, ...] = ()
 
 
-async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entries: Sequence[str]) -> str:
+async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entries: Sequence[str]) -> Speech:
     """Have the LLM write a position or a reply from numbered entries. The text is empty if it has nothing to say."""
     numbered = dict(enumerate(entries, 1))
 
-    def read(speech: Speech) -> str:
-        """Return the LLM's text. Raises ValueError if it is too long, or cites no entry or an unknown one."""
+    def read(speech: Speech) -> Speech:
+        """Return the LLM's speech. Raises ValueError if it is too long, or cites no entry or an unknown one."""
         require_numbers(speech.used, numbered, "entry")
         if speech.text.strip() and not speech.used:
             raise ValueError("list the entries that you `used`, or leave the text empty")
         if len(speech.text) > MAX_MESSAGE_LENGTH:
             raise ValueError("the text is too long")
-        return speech.text.strip()
+        return speech.replace(text=speech.text.strip())
 
     messages = compose_prompt(prompt, {**data, "entries": numbered})
     return await ask_and_read(model, messages, Speech, read)
@@ -115,10 +115,10 @@ class Speaker:
         options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
         data = self._build_prompt_data(options=options)
         try:
-            text = await WRITE_POSITION.run(self.model, POSITION_PROMPT, data, self._add_dates(sources))
+            speech = await WRITE_POSITION.run(self.model, POSITION_PROMPT, data, self._add_dates(sources))
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
-        return opening.replace(position=self._build_message("position", text, [source.id for source in sources]))
+        return opening.replace(position=self._convert_speech("position", speech, sources))
 
     async def write_reply(self) -> Message | None:
         """Reply to the others' messages in the room or, offline, propose the person's likes for its open issues.
@@ -141,11 +141,11 @@ class Speaker:
 
         data = self._build_prompt_data(debate=self.proposal.list_heard())
         try:
-            text = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, self._add_dates(sources))
+            speech = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, self._add_dates(sources))
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
-        return self._build_message("reply", text, [source.id for source in sources])
+        return self._convert_speech("reply", speech, sources)
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
         """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
@@ -164,6 +164,12 @@ class Speaker:
         """Whether the twin may speak without its person's approval. It never may in a secret vote."""
         return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
 
+    def _convert_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> Message | None:
+        """Build the message that the LLM wrote from the sources that it `read`, or return None for an empty text."""
+        message = self._build_message(kind, speech.text, [source.id for source in read])
+        used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
+        return message.replace(used=used) if message else None
+
     def _build_message(
         self,
         kind: MessageKind,
@@ -177,7 +183,9 @@ class Speaker:
         person = self.policy.profile.person
         ids = tuple(dict.fromkeys(sources))
         text = text[:MAX_MESSAGE_LENGTH]
-        return Message(kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, proposed=proposed or {})
+        return Message(
+            kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, used=ids, proposed=proposed or {}
+        )
 
     @cached_property
     def _entries(self) -> list[ProfileEntry]:

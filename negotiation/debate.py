@@ -163,6 +163,11 @@ class Debate:
         standing = {posted.content.id for posted in self.messages if posted.hidden_at is None}
         return [posted.content.id for posted in self.messages if posted.content.id not in standing]
 
+    def collect_used(self, message: str) -> set[str]:
+        """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
+        versions = [written.content for written in (*self.messages, *self.unsent) if message in written.ids]
+        return {id for version in versions for id in version.used or version.sources}
+
     def select_for_ballot(self, person: str, messages: Iterable[Message]) -> list[Message]:
         """Return the messages that a person's twin reads for its ballot: as a rule, all but the replies.
 

@@ -119,6 +119,7 @@ def debate(team: Team) -> None:
     team.visit("release_in_room", id=room, source="told")
     team.visit("send_position", id=room, text="Pizza is easy to share.")
     team.visit("correct_note", id=room, text="Anything quick will do.")
+    team.visit("list_message_entries", id=room, message=comment["id"])
     team.visit("withdraw_room_message", id=room, message=comment["id"])
 
     team.visit("remove_participant", id=room, uid=BEN)

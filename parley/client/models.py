@@ -1577,7 +1577,7 @@ class ProfileEntryOut(Model):
     occasion: str | None = None
     """The only kind of occasion that it is for, such as `lunch`. Allergies and access needs hold for all."""
     audience: Literal["self", "mediator", "group"] = "self"
-    """Who may hear `wording`."""
+    """Who may hear `wording` where its source is released."""
     wording: str = ""
     """All that the group or the mediator would get of it."""
     private: bool
@@ -1601,9 +1601,9 @@ class ProfileOut(Model):
     name: str
     summary: TwinSummary
     group: list[parley.rooms.debate.Source]
-    """All that the group may hear, in any project, by entry ID."""
+    """All that may be said where its source is released, by entry ID."""
     mediator: list[parley.rooms.debate.Source]
-    """All that the mediator may be told in confidence."""
+    """What only the mediator may be told, in confidence, in any project."""
     voice: str
     """A description of their writing style. Empty until there is enough text."""
     style: dict[str, Any]

@@ -11,6 +11,7 @@ import parley.attributes
 import parley.context
 import parley.decisions
 import parley.records
+import parley.rooms.debate
 import parley.rooms.outcomes
 import parley.schedule
 from parley.client import models
@@ -261,9 +262,9 @@ class Operations:
     ) -> models.DisclosureOut:
         """Choose how your twin represents you in a project.
 
-        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
-        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
-        casts sealed ballots.
+        With `speak_for_me` it posts your position, and answers members and planners. With `show_me_first` only
+        the mediator reads your position until you send it. With `only_vote` your twin only casts sealed
+        ballots.
 
         It speaks from what you told it, unless you took that back, and from the files and connections that you
         release to the project: see GET /people/{uid}/releases.
@@ -719,13 +720,18 @@ class Operations:
         Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
         """
 
-    @operation("DELETE", "/rooms/{id}/messages/{message}")
-    def withdraw_room_message(self, id: str, message: str) -> None:
+    @operation("DELETE", "/rooms/{id}/messages/{message}", query=["keep_back"])
+    def withdraw_room_message(self, id: str, message: str, *, keep_back: bool = NOT_GIVEN) -> None:
         """Take back what you or your twin wrote, also after you have left or the room has ended.
 
         What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
-        stay.
+        stay. With `keep_back`, the entries that it used become private in all your projects: see
+        `list_message_entries`.
         """
+
+    @operation("GET", "/rooms/{id}/messages/{message}/entries")
+    def list_message_entries(self, id: str, message: str) -> list[parley.rooms.debate.Source]:
+        """List the entries that your twin used for a position or a reply, and could say again."""
 
     @operation("PUT", "/rooms/{id}/notes/{uid}")
     def correct_note(self, id: str, uid: str, *, text: str) -> None:

@@ -40,6 +40,7 @@ class Message(Value):
         by_twin: The person's twin chose the words.
         replies_to: The ID of the message that it answers.
         sources: The IDs of all entries and posts that its writer read. Never published.
+        used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.
         proposed: The candidates that it adds to a room, by issue name.
     """
 
@@ -50,6 +51,7 @@ class Message(Value):
     by_twin: bool = False
     replies_to: str | None = None
     sources: tuple[str, ...] = ()
+    used: tuple[str, ...] = ()
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 

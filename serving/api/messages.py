@@ -6,6 +6,7 @@ from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
+from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from ingestion.events.chunking import find_provenance
 from memory.journal.project_context import MessageStore, StoredMessage
@@ -28,7 +29,7 @@ from parley.journal import NewEvent, StoredEvent, has_event, select, select_even
 from parley.people import Person
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_events, build_withdrawal_events
 from parley.profile.extraction import Author, SourceText
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source, Withdrawal
 from parley.rooms.public import PublicMessage, publish_message
 from parley.rooms.submissions import NoteCorrected, PassRequested
 from serving.api.choices import next_event_time
@@ -318,15 +319,31 @@ async def post_room_message(
     return await _post(write_comment(history, person, body.text, body.replies_to, idempotency_key), history, services)
 
 
+@route("GET /rooms/{id}/messages/{message}/entries", errors=[404])
+@operation(ANY_PERSON)
+async def list_message_entries(services: Services, access: Access, id: Uid, message: str) -> list[Source]:
+    """List the entries that your twin used for a position or a reply, and could say again."""
+    history = RoomHistory(await services.adapters.journal.read_room(room_address(id)))
+    author = write_withdrawal(history, message, access.caller.person).person
+    used = history.debate.collect_used(message)
+    return await services.twin(author).call(ProfileEditor.list_wordings, used) if author and used else []
+
+
 @route("DELETE /rooms/{id}/messages/{message}", status=204, errors=[404])
 @operation(ANY_PERSON)
-async def withdraw_room_message(services: Services, access: Access, id: Uid, message: str) -> None:
+async def withdraw_room_message(
+    services: Services, access: Access, id: Uid, message: str, keep_back: bool = False
+) -> None:
     """Take back what you or your twin wrote, also after you have left or the room has ended.
 
     What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
+    With `keep_back`, the entries that it used become private in all your projects: see `list_message_entries`.
     """
     history = RoomHistory(await services.adapters.journal.read_room(room_address(id)))
-    await _append(write_withdrawal(history, message, access.caller.person), history, services)
+    withdrawal = write_withdrawal(history, message, access.caller.person)
+    await _append(withdrawal, history, services)
+    if keep_back and withdrawal.person:
+        await services.twin(withdrawal.person).call(ProfileEditor.keep_back, history.debate.collect_used(message))
 
 
 @route("PUT /rooms/{id}/positions/{uid}", errors=[404, 409])

@@ -40,6 +40,7 @@ log = logging.getLogger(__name__)
 
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
+_KEEP_BACK = "withdraw and keep its entries back"
 _DISMISS = "dismiss"
 _NOBODY = "none of them"
 _RECENT_UPLOADS = 10
@@ -168,7 +169,7 @@ async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> Asy
         if position := written.opening.position:
             text = f"{_UNSENT}\n“{position.text}”"
             id = f"position:{position.id}"
-            answers = ("send", "withdraw")
+            answers = ("send", "withdraw", _KEEP_BACK)
             yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
 
 
@@ -271,7 +272,7 @@ async def _carry_out(question: Question, answer: str, services: Services, access
         case [room, "position", _], "send":
             await send_position(services, access, room, person, PositionIn())
         case [room, "position", message], _:
-            await withdraw_room_message(services, access, room, message)
+            await withdraw_room_message(services, access, room, message, keep_back=answer == _KEEP_BACK)
         case [room, "conflict"], _:
             await reopen_room(services, access, room)
         case [room, "seat", newcomer], "approve":

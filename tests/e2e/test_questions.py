@@ -33,6 +33,21 @@ def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
     assert [message.author for message in client.api.wait_for_room(room).conversation] == [ana]
 
 
+def test_entries_that_are_kept_back_do_not_return_in_the_next_room(client: ApiClient) -> None:
+    people = client.create_group("kept-back", {"ana": {}, "ben": {}})
+    ana = people[0]
+    client.api.change_disclosure(ana, "kept-back", mode="show_me_first")
+    client.ask(ana, "I love sushi. I love curry.")
+    client.ask(ana, "I love sushi.")
+    client.decide("kept-back", "Dinner: pizza or sushi?", people)
+
+    answer(client, ana, "position", "withdraw and keep its entries back")
+
+    client.api.change_disclosure(ana, "kept-back", mode="speak_for_me")
+    room = client.decide("kept-back", "Lunch: curry or sushi?", people)["room_id"]
+    assert [message.text for message in client.api.wait_for_room(room).conversation] == ["I love curry."]
+
+
 def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -> None:
     ana, _ = people = client.create_group("gym", {"ana": {}, "ben": {}})
     event = "UID:1\nSTATUS:TENTATIVE\nSUMMARY:Gym\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"

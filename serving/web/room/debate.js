@@ -5,7 +5,7 @@ import { path, post } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { pluralise } from "../lib/format.js";
 import { actions, button, toast } from "../lib/widgets.js";
-import { renderWithdrawal } from "./position.js";
+import { renderWithdrawal } from "./withdrawal.js";
 import { announceChange, hasDebate, isBusy } from "./status.js";
 
 /**

@@ -1,10 +1,11 @@
 // What a twin says for the reader: their position, and their confidential note to the mediator.
 
-import { textBox, withdrawButton } from "../conversation/conversation.js";
-import { del, path, put } from "../lib/api.js";
+import { textBox } from "../conversation/conversation.js";
+import { path, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { actions, button, createFoldedCard, field, openFormDialog, submitButton, tag, toast } from "../lib/widgets.js";
 import { announceChange, isActive } from "./status.js";
+import { renderWithdrawal } from "./withdrawal.js";
 
 const POSTED = "Everybody in this room sees it with your name.";
 const UNSENT = "Your twin wrote this. Until you send it, no other person sees it.";
@@ -103,14 +104,4 @@ function renderNote(state) {
 function renderPart(title, text, hint, controls) {
   const parts = [h("h3.kicker", title), h("p.wording", { dir: "auto" }, text), h("small", hint), actions(controls)];
   return h(".stack.own-part", { role: "group", "aria-label": title }, parts);
-}
-
-/** @param {string} room @param {Api.PublicMessage} message */
-export function renderWithdrawal(room, { id, kind, voice }) {
-  const silence = voice === "twin" ? ` Your twin writes no other ${kind} here.` : "";
-  return withdrawButton(
-    kind,
-    `It disappears, with what an AI wrote after it, and the record is written again. Votes and an adopted decision stay.${silence}`,
-    () => del("/rooms/{id}/messages/{message}", { id: room, message: id }).finally(announceChange),
-  );
 }

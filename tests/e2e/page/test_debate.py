@@ -51,7 +51,12 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     assert "sit outside" in markdown
     assert "loud" not in markdown
     tab.press("Withdraw", position)
+    expect(tab.page.get_by_role("dialog")).to_contain_text("sushi")
+    tab.page.get_by_label("Keep these back").check()
+    tab.check_layout("keep-back")
     tab.press("Withdraw position")
+    expect(tab.page.get_by_role("dialog")).to_have_count(0)
+    assert not client.api.get_profile(ilse).group
     expect(tab.page.get_by_role("main")).not_to_contain_text("sit outside")
 
     tab.press("Reply", log.get_by_role("article").filter(has_text="far"))

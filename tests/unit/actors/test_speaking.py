@@ -52,6 +52,7 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
     assert opening.position.sources == tuple(entry.id for entry in policy.list_entries("group")), "all that it read"
+    assert opening.position.used == opening.position.sources[:1]
     assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
 
 

@@ -1,0 +1,46 @@
+// Withdrawing a message from a room, with the offer to keep back the entries that it used.
+
+import { del, get } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { actions, checkbox, fold, openFormDialog, quietButton } from "../lib/widgets.js";
+import { announceChange } from "./status.js";
+
+const CONSEQUENCE =
+  "It disappears, with what an AI wrote after it, and the record is written again. Votes and an adopted decision stay.";
+const KEPT_BACK =
+  "Your twin then says them in no project, and other rooms hide what it wrote from them. They still count in your sealed ballots.";
+const VISIBLE_ENTRIES = 5;
+
+/** @param {string} room @param {Pick<Api.PublicMessage, "id" | "kind" | "voice">} message @param {Action} onWithdrawn */
+export function renderWithdrawal(room, { id, kind, voice }, onWithdrawn = announceChange) {
+  const address = { id: room, message: id };
+  /** @param {Fields} data */
+  const withdraw = (data) =>
+    del("/rooms/{id}/messages/{message}", { ...address, keep_back: data.has("keep_back") }).then(() => onWithdrawn());
+  return quietButton("Withdraw", async () => {
+    // Withdrawing must work even if the twin cannot be reached.
+    const offer = await get("/rooms/{id}/messages/{message}/entries", address).then(renderOffer, () =>
+      h("p.error", "The entries that it used could not be loaded. You can keep them back under “My twin”."),
+    );
+    openFormDialog(
+      `Withdraw this ${kind}?`,
+      withdraw,
+      h("p", CONSEQUENCE, voice === "twin" && ` Your twin writes no other ${kind} here.`),
+      offer,
+      actions(h("button.primary.bad", `Withdraw ${kind}`)),
+    );
+  });
+}
+
+/** @param {Api.Source[]} entries */
+function renderOffer(entries) {
+  if (!entries.length) return null;
+  const wordings = entries.map(({ text }) => h("li", h("q", { dir: "auto" }, text)));
+  return h(
+    "fieldset",
+    h("legend", "Your twin used these, and could say them again"),
+    fold(wordings, VISIBLE_ENTRIES, null, "ul.quoted"),
+    checkbox("Keep these back", { name: "keep_back" }),
+    h("small", KEPT_BACK),
+  );
+}
