@@ -37,11 +37,12 @@ log = logging.getLogger(__name__)
 
 MAX_SOURCES = 30
 MAX_NOTE_ENTRIES = 15
+_MAX_UNRELEASED = 10  # further entries of a note
 _MAX_SOURCE_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
 _SHARED_WORD_WEIGHT = 0.1  # added to a cosine
-_MIN_CLOSENESS = 0.2  # of an unreleased entry that bears on a question
+_MIN_CLOSENESS = 0.15  # of an unreleased entry that bears on a question
 
 
 class Speech(Value):
@@ -205,7 +206,7 @@ class Speaker:
         """Choose the wordings that only the mediator is told, hard limits first.
 
         Code cannot tell what a confidential wish bears on. Only a choice without food or an outing surely needs no
-        diet. Any space that is left goes to unreleased entries.
+        diet. Unreleased entries come last, and only if they bear on the question.
         """
         may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
         confidential: list[ProfileEntry] = []
@@ -221,7 +222,7 @@ class Speaker:
         note.sort(key=lambda source: source.id not in limits)
 
         bearing = await self._select_bearing(unreleased)
-        return note + await self._select_relevant(list(map(_word_entry, bearing)), MAX_NOTE_ENTRIES - len(note))
+        return note + await self._select_relevant(list(map(_word_entry, bearing)), _MAX_UNRELEASED)
 
     async def _select_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep the entries that bear on the question: by their meaning or, offline, as a position would use them."""
