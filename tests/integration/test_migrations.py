@@ -77,6 +77,36 @@ async def test_links_keep_their_room_role_and_expiry(conninfo: str, migrations: 
         assert links.fetchall() == [("a", "guest", "room/dinner", 2020, True), ("b", "member", None, 2030, False)]
 
 
+async def test_only_entries_given_to_the_group_by_hand_stay_released(conninfo: str, migrations: Path) -> None:
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("000[1-4]_*.sql")):
+            connection.execute(file.read_bytes())
+        connection.execute("""
+            INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ana', 'Ana', 'UTC', '');
+            INSERT INTO project (id, title, transaction_id) VALUES ('club', '', ''), ('other', '', '');
+            INSERT INTO project_member VALUES ('club', 'ana', 1, NULL, '');
+            INSERT INTO stream VALUES ('twin/ana', 4, '');
+            INSERT INTO upload (id, person, uploaded_at, connection, transaction_id)
+            VALUES ('a', 'ana', now(), 'twitter/ana', 'sync'), ('b', 'ana', now(), NULL, 'diary');
+            INSERT INTO event
+            SELECT 'twin/ana', version, gen_random_uuid(), kind, version, now(), now(), transaction, payload::jsonb
+            FROM (VALUES
+                (1, 'preference_stated', 'sync', '{}'),
+                (2, 'preference_stated', 'diary', '{}'),
+                (3, 'corrected', '', '{"change": "group"}'),
+                (4, 'corrected', '', '{"change": "confirm"}')
+            ) AS old (version, kind, transaction, payload);
+        """)
+
+        connection.execute((migrations / "0005_releases.sql").read_bytes())
+        assert [payload for (payload,) in connection.execute("SELECT payload FROM event ORDER BY version")] == [
+            {"connection": "twitter/ana"},
+            {},
+            {"change": "group", "released_to": ["club"]},
+            {"change": "confirm"},
+        ]
+
+
 async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:
     newer = migrations / "9001_newer.sql"
     newer.write_text("CREATE TABLE newer (n int)")
