@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 from cryptography.fernet import InvalidToken
 from pydantic import ConfigDict, Field, HttpUrl
 
-from ingestion.connectors.kinds import CONNECTOR_KINDS, list_setup_steps, validate_connection
+from ingestion.connectors.kinds import CONNECTOR_KINDS, ConnectionSpec, list_setup_steps, validate_connection
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.text_queue import TextQueue
@@ -257,11 +257,16 @@ async def connect(
     connection = ConnectionKey(person=uid, kind=kind, name=name)
     source = identify_connection(connection.path)
     is_new = await services.adapters.connections.find(connection) is None
+    is_configured = is_new or bool(body.model_fields_set - {"release_to"})
+    config = await _check_configuration(connection, body, services) if is_configured else None
+
     if is_new or body.release_to is not None:  # An earlier connection of the same name may have been released.
         await release_only_to(services, uid, source, body.release_to or ())
+    if config:
+        await services.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
+    else:
+        await services.adapters.connections.poll_now(connection)
 
-    if body.model_fields_set - {"release_to"} or not await services.adapters.connections.poll_now(connection):
-        await _save_connection(connection, body, services)
     stored = await services.adapters.connections.find(connection)
     assert stored is not None
     presented = _present_connection(stored)
@@ -270,8 +275,8 @@ async def connect(
     return presented
 
 
-async def _save_connection(connection: ConnectionKey, body: ConnectionIn, services: Services) -> None:
-    """Validate a source's configuration and store it, after redeeming any consent from Google."""
+async def _check_configuration(connection: ConnectionKey, body: ConnectionIn, services: Services) -> ConnectionSpec:
+    """Validate a source's configuration, after redeeming any consent from Google."""
     from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
 
     wanted = body.wanted
@@ -279,8 +284,7 @@ async def _save_connection(connection: ConnectionKey, body: ConnectionIn, servic
         token = await _redeem_consent(services.settings, connection.person, connection.kind, body.consent)
         wanted = wanted | {"refresh_token": token}
     connectors = await asyncio.to_thread(load_connectors, services.settings)
-    config = validate_connection(connectors, connection.kind, connection.name, wanted, body.every_s)
-    await services.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
+    return validate_connection(connectors, connection.kind, connection.name, wanted, body.every_s)
 
 
 @route("DELETE /people/{uid}/sources/{kind}/{name:path}", errors=[404])
