@@ -196,7 +196,9 @@ class ProfileEditor:
     async def list_room_releases(self, proposal: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
         """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""
         await self._memory.refresh()
-        overview = ReleaseOverview(self._fold, [self._build_policy(proposal.project, proposal)], noted)
+        is_guest = proposal.project not in await self._dependencies.people.get_memberships(self._uid)
+        policy = self._build_policy(proposal.project, proposal, is_guest=is_guest)
+        overview = ReleaseOverview(self._fold, [policy], noted)
         return [overview.describe(source) for source in overview.list_sources()]
 
     async def change_release(self, change: ReleaseChanged, transaction: str) -> None:

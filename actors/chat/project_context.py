@@ -11,10 +11,11 @@ from graph.ontology import Relation
 from memory.retrieval.keyword_index import extract_terms
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
-from parley.events.project import CONVERSATION, MessagePosted, NoteAdded, PassageShared, ProjectText
+from parley.events.project import MessagePosted, NoteAdded, PassageShared, ProjectText
 from parley.identity import project_group
 from parley.journal import StoredEvent
 from parley.posts import PLANNER, FoundText, TextQuery
+from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence
 from parley.rooms.debate import Source

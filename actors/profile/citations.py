@@ -4,11 +4,11 @@ from collections.abc import Iterable
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from parley.events.project import CONVERSATION
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry, Statement
+from parley.profile.sources import CONVERSATION
 from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span

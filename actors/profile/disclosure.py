@@ -19,17 +19,18 @@ from actors.profile.selection import select_for_project, select_for_question
 from actors.profile.sources import ReleaseChoice
 from actors.profile.told import Told
 from parley.events.imports import NEVER
-from parley.events.project import CONVERSATION
 from parley.events.room import Submitted
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.base import Audience
 from parley.profile.claims import identify_claim, list_outdated, list_standing
+from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.facts import PersonalFact, Relationship
+from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.scope import Fits
-from parley.profile.sources import TOLD
+from parley.profile.sources import CONVERSATION, TOLD
+from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.wording import word_statement
 from parley.records import Evidence, Value
@@ -144,7 +145,7 @@ class DisclosurePolicy:
 
         - What was posted to a project or shared with it is used only there, and not before guests.
         - Any other entry has its own audience where its source is released.
-        - Elsewhere, only the mediator may hear it. A fact about the person's life has no bare form, so nobody does.
+        - Elsewhere, only the mediator may hear it. A fact or an offer has no bare form, so nobody does.
         """
         if self.is_released(entry):
             return entry.audience
@@ -153,11 +154,11 @@ class DisclosurePolicy:
             return entry.audience if is_at_home else "self"
         if entry.audience != "group":
             return entry.audience
-        return "self" if isinstance(entry.value, PersonalFact | Relationship) else "mediator"
+        return "self" if isinstance(entry.value, PersonalFact | Relationship | Knowledge | Offer) else "mediator"
 
     def is_released(self, entry: ProfileEntry) -> bool:
         """Return whether a private source that holds an entry is released here."""
-        if entry.source_file == CONVERSATION:
+        if entry.is_from_post:
             return False
         return self._allows(self._sources.find_choices(entry.id, entry.file), is_told=entry.file is None)
 
@@ -166,10 +167,16 @@ class DisclosurePolicy:
         return self._allows(self._sources.choices.get(source, {}), is_told=source == TOLD)
 
     def _allows(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
-        """Return whether a person's `choices`, by project, release something here. By default, what `is_told` is."""
-        if self.project not in choices:
+        """Return whether a person's `choices`, by project, release something here.
+
+        What `is_told` is released unless they took it back. A guest releases anything else room by room.
+        """
+        choice = choices.get(self.project)
+        if choice is None:
             return is_told or self._releases_all
-        return choices[self.project].allows(self._proposal.room if self._proposal else None)
+        if is_told or not (self.is_guest or choice.rooms):
+            return choice.is_released
+        return choice.is_released and self._proposal is not None and self._proposal.room in choice.rooms
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
         """Return whether the person has chosen that an entry's private source is not for this project."""
@@ -180,14 +187,13 @@ class DisclosurePolicy:
 
     def _is_given_to_project(self, entry: ProfileEntry) -> bool:
         """Return whether an entry comes from a post or a shared file. An imported post is for no project here."""
-        return entry.source_file == CONVERSATION or bool(self._list_projects(entry))
+        return entry.is_from_post or bool(self._list_projects(entry))
 
     def _list_projects(self, entry: ProfileEntry) -> set[str]:
         """Return the projects to which the words behind an entry were posted, or with which they were shared."""
         projects = set(self._sources.shared_files.get(entry.file or "", ()))
-        if entry.id in self._fold.state.projects:
-            projects.add(self._fold.state.projects[entry.id])
-        return projects
+        first = entry.edited_from.project if entry.edited_from else self._fold.state.projects.get(entry.id)
+        return projects | {first} if first else projects
 
     def _narrow(self, entry: ProfileEntry) -> ProfileEntry:
         """Return an entry with the audience that it has here."""
@@ -214,8 +220,11 @@ class DisclosurePolicy:
         return entry.audience == "mediator" and entry.id in self._worded_for_group
 
     def _make_bare(self, entry: ProfileEntry) -> ProfileEntry:
-        """Return an entry in code's wording, which has no reason."""
-        wording = word_statement(entry.model_copy(update={"private": True}), self.whole.timezone)
+        """Return an entry in code's wording, without its reason or the words of its condition."""
+        value = entry.value
+        if isinstance(value, Leaning) and value.condition:
+            value = value.replace(condition="a condition is met")
+        wording = word_statement(entry.model_copy(update={"value": value, "private": True}), self.whole.timezone)
         return entry.model_copy(update={"wording": wording})
 
     @cached_property

@@ -10,7 +10,7 @@ from parley.errors import RequestError
 from parley.events.twin import PreferenceStated
 from parley.identity import twin_address
 from parley.journal import NewEvent
-from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.entries import ProfileEntry, Provenance, Statement
 from parley.records import Value
 
 
@@ -50,6 +50,9 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         statements = [_mark_restriction(statement, target) for statement in statements]
     elif target:
         statements = [_inherit_audience(statement, target) for statement in statements]
+    if target and (target.file or target.is_from_post):
+        provenance = target.edited_from or Provenance(file=target.file, project=fold.state.projects.get(target.id))
+        statements = [statement.replace(edited_from=provenance) for statement in statements]
 
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
@@ -114,7 +117,13 @@ def _build_event(fold: ProfileFold, statement: Statement, key: str) -> NewEvent:
 
 def _identify(statement: Statement) -> tuple[object, ...]:
     """Return a key that is equal for statements with the same content, audience and validity, whenever saved."""
-    reach = _get_explicit_start(statement), statement.valid_until, statement.scope, statement.unused
+    reach = (
+        _get_explicit_start(statement),
+        statement.valid_until,
+        statement.scope,
+        statement.unused,
+        statement.edited_from,
+    )
     return statement.value, statement.reason, statement.audience, statement.wording, reach
 
 

@@ -8,11 +8,11 @@ from typing_extensions import TypedDict
 from memory.retrieval.query import strip_vocatives
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
-from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, WordsPosted
 from parley.identity import derive_id
 from parley.journal import StoredEvent, select_events
 from parley.ports import NewMemory
+from parley.profile.sources import CONVERSATION
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author, split_quotable
 

@@ -16,13 +16,13 @@ from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
 from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
-from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.profile.plain_views import widen_plain_view
+from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials

@@ -8,7 +8,6 @@ from pydantic import Field
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from parley.events.project import CONVERSATION
 from parley.events.twin import Corrected, ReleaseChanged
 from parley.identity import twin_address
 from parley.journal import NewEvent
@@ -106,7 +105,7 @@ def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
 
     grouped: dict[str, list[ProfileEntry]] = defaultdict(list)
     for entry in fold.profile.entries:
-        if entry.id in outdated or entry.unused or entry.source_file == CONVERSATION:
+        if entry.id in outdated or entry.unused or entry.is_from_post:
             continue
         if entry.audience == "group" or (entry.file and is_plain_view(entry)):
             for source in sorted(sources.list_holders(entry) - sources.shared_sources):

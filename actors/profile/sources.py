@@ -9,7 +9,7 @@ from parley.events.twin import Corrected, PreferenceStated, ReleaseChanged
 from parley.journal import StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
-from parley.records import Value
+from parley.records import Span, Value
 
 
 class ReleaseChoice(Value):
@@ -23,10 +23,6 @@ class ReleaseChoice(Value):
     version: int
     is_released: bool
     rooms: frozenset[str] = frozenset()
-
-    def allows(self, room: str | None) -> bool:
-        """Return whether the twin may speak in this room of the project or, for None, outside its rooms."""
-        return self.is_released and (not self.rooms or room in self.rooms)
 
 
 class SourceState(BaseModel):
@@ -75,7 +71,7 @@ class SourceState(BaseModel):
     def apply(self, stored: StoredEvent) -> None:
         """Change the state by the next event of the twin's stream."""
         match event := stored.event:
-            case PreferenceStated(statement=Statement(file=str(file)), copy_of=None):
+            case PreferenceStated(statement=Statement(span=Span(document=file)), copy_of=None):
                 source = identify_source(stored.transaction_id, event.connection)
                 self._add_files(source, [file], event.project)
             case FilesRepeated():
@@ -87,9 +83,7 @@ class SourceState(BaseModel):
             case ReleaseChanged():
                 self._change_release(event, stored.version)
             case Corrected() if event.released_to:
-                choice = ReleaseChoice(version=stored.version, is_released=True)
-                for entry_id in event.ids:
-                    self.choices[entry_id] = dict.fromkeys(event.released_to, choice)
+                self._keep_older_release(event, stored.version)
 
     def _find_latest(self, covered: Iterable[str]) -> dict[str, ReleaseChoice]:
         """Return by project the latest choice about any of these sources, files and entries."""
@@ -109,31 +103,52 @@ class SourceState(BaseModel):
 
     def _add_repetition(self, source: str, event: FilesRepeated) -> None:
         """Note that an upload holds earlier files too, whose entries are not stated again."""
+        self._add_files(source, [event.sha256], event.project)
         if event.is_continuation:
             self._inherit(event.sha256, event.files)
-        self._add_files(source, [event.sha256, *event.files], event.project)
+        self._add_files(source, event.files, event.project)
         if event.project:
             for file in event.files:
                 self.shared_files.setdefault(file, set()).add(event.project)
 
     def _inherit(self, newer: str, earlier: Collection[str]) -> None:
-        """Make a file a version of `earlier` ones, and give it the releases that all of them have now."""
+        """Make a file a version of `earlier` ones, and give it the releases that all of them have now.
+
+        The person's own choice for the file stays, unless they took an earlier one back after it.
+        """
         family: set[str] = set()
         for file in (newer, *earlier):
             family |= self.versions.get(file, {file})
         self.versions |= dict.fromkeys(family, family)
 
-        first, *others = [self._find_latest([file, *self.holders.get(file, ())]) for file in earlier]
-        for project, choice in first.items():
-            if all(project in choices and choices[project].is_released for choices in (first, *others)):
-                own = self.choices.setdefault(newer, {})
-                if own.get(project, choice).version <= choice.version:
-                    own[project] = choice
+        of_earlier = [self._find_latest([file, *self.holders.get(file, ())]) for file in earlier]
+        chosen = self._find_latest(self.holders.get(newer, ()))
+        inherited = self.choices.setdefault(newer, {})
+        for project in set().union(*of_earlier):
+            choices = [found[project] for found in of_earlier if project in found]
+            refusals = [choice for choice in choices if not choice.is_released]
+            if refusals or (len(choices) == len(earlier) and project not in chosen):
+                candidates = [*(refusals or choices), *filter(None, [inherited.get(project)])]
+                inherited[project] = max(candidates, key=lambda choice: choice.version)
 
     def _disinherit(self, file: str) -> None:
-        """Take back the releases that a file had only as a newer version."""
-        inherited = self.choices.get(file, {})
-        self.choices[file] = {project: choice.replace(is_released=False) for project, choice in inherited.items()}
+        """Take back the releases that a file and its other versions had only as newer versions."""
+        for version in self.versions[file] & self.choices.keys():
+            inherited = self.choices[version]
+            self.choices[version] = {
+                project: choice.replace(is_released=False) for project, choice in inherited.items()
+            }
+
+    def _keep_older_release(self, event: Corrected, version: int) -> None:
+        """Release the entries of private files that the person gave to the group in 0.3.0.
+
+        The event also names an entry's repetitions. If an LLM has worded those, the person has not seen them.
+        """
+        choice = ReleaseChoice(version=version, is_released=True)
+        for entry_id, entry in event.statements.items():
+            was_seen = entry_id == event.ids[0] or entry.origin != "llm"
+            if was_seen and self.list_holders(entry) - self.shared_sources:
+                self.choices[entry_id] = dict.fromkeys(event.released_to, choice)
 
     def _change_release(self, event: ReleaseChanged, version: int) -> None:
         """Store a person's choices for a source. A guest's release adds a room, and taking back covers all copies."""

@@ -8,12 +8,12 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
-from parley.events.project import CONVERSATION
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.facts import Knowledge, PersonalFact
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
+from parley.profile.sources import CONVERSATION
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 

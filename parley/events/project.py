@@ -9,9 +9,6 @@ from parley.profile.entries import DatedBy
 from parley.records import Span
 from parley.rooms.debate import Message
 
-CONVERSATION = "the project's conversation"
-"""What the citation of a message shows instead of a file's name."""
-
 
 class NoteAdded(Event):
     """A note or a typed entry was added to the project's context.

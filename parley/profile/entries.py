@@ -13,6 +13,7 @@ from parley.profile.decisions import Manner, OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
+from parley.profile.sources import CONVERSATION
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
@@ -52,6 +53,13 @@ class Correction(Value):
     at: AwareDatetime
 
 
+class Provenance(Value):
+    """Where words came from: the SHA-256 of their `file`, and the `project` that they were posted to or shared with."""
+
+    file: str | None = None
+    project: str | None = None
+
+
 class Statement(Value):
     """One thing that a person stated about themselves.
 
@@ -69,6 +77,7 @@ class Statement(Value):
         supersedes: The keys of earlier statements that it ends or, if it is narrower or temporary, stands in for.
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
+        edited_from: For a form entry that edits another, where that one came from. It is said only where that is.
         sentences: The fingerprints of that file's whole sentences around the quote.
         correction: Set if the person has corrected it, or an earlier copy of it.
         audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
@@ -92,6 +101,7 @@ class Statement(Value):
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
     span: Span | None = None
+    edited_from: Provenance | None = None
     sentences: tuple[str, ...] = ()
     correction: Correction | None = None
     audience: Audience = Field(default_factory=_choose_default_audience)
@@ -109,8 +119,15 @@ class Statement(Value):
 
     @property
     def file(self) -> str | None:
-        """The SHA-256 of the file that states it. None for a message, a post or a form."""
+        """The SHA-256 of the file that states it, or the entry that it edits. None if there is no such file."""
+        if self.edited_from:
+            return self.edited_from.file
         return self.span.document if self.span else None
+
+    @property
+    def is_from_post(self) -> bool:
+        """Whether a post to a project states it, or the entry that it edits."""
+        return self.edited_from.file is None if self.edited_from else self.source_file == CONVERSATION
 
     @property
     def is_vital(self) -> bool:

@@ -7,6 +7,9 @@ from parley.identity import derive_id
 TOLD = "told"
 """The source of everything that comes from no file."""
 
+CONVERSATION = "the project's conversation"
+"""What the citation of a message shows instead of a file's name."""
+
 
 def identify_connection(connection: str) -> str:
     """Return the source ID of a connection, given as `kind/name`. It is a hash, because it outlasts an erasure."""

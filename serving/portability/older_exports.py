@@ -12,8 +12,8 @@ from pydantic_core import to_json
 
 from memory.journal.text_queue import TextState
 from parley.events.imports import ChunkImported, TextImported
-from parley.events.project import CONVERSATION
 from parley.journal import StoredEvent
+from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]

@@ -380,6 +380,7 @@ def test_an_erased_file_leaves_an_unsent_position(repeating: RunningServer) -> N
         upload = club.ana.post_upload(ana, {"more.md": "I love sushi with zqxdrafted."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
         club.set_audience("sushi", "group")
+        release_all(club.ana.api, ana, club.project)
         room = club.decide("Sushi", "Pizza")
         assert "zqxdrafted" in str(club.ana.room(room)["you"]["debate"]["position"])
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
@@ -431,7 +432,7 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(of
 
 def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
-        club.set_audience("wasabi", "group")
+        release_all(club.ana.api, club.uid("ana"), club.project)
         room = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate")
         ana = club.uid("ana")
         assert "wasabi" in str(club.ana.room(room)["you"]["debate"]["position"])

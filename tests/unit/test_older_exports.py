@@ -8,7 +8,7 @@ import pytest
 from pydantic_core import from_json
 
 from actors.profile.validity import resolve_entries
-from parley.events.project import CONVERSATION
+from parley.profile.sources import CONVERSATION
 from serving.portability.older_exports import convert_stored_event, rename_tags
 from tests.e2e.twin_exports import SAVED_EXPORT
 

@@ -12,7 +12,7 @@ from actors.chat.workspace import SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
 from parley.chat import AnswerKind
 from parley.errors import RetrievalError
-from parley.events.project import CONVERSATION
+from parley.profile.sources import CONVERSATION
 from parley.text.times import parse_time_pattern
 from parley.text.words import collect_stems, measure_overlap
 

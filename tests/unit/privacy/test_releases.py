@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from actors.chat.interface import AnswerRequest, Reply, TextSink
+from actors.profile.forms import Form
 from actors.profile.releases import SourceRelease
 from parley.events.imports import FilesLinked
 from parley.events.twin import Corrected, PreferenceStated, TwinEvent
@@ -193,6 +194,28 @@ async def test_releasing_a_newer_version_does_not_release_what_it_left_out(ana: 
     assert await ana.list_heard() == [SUSHI]
 
 
+async def test_a_newer_version_inherits_nothing_against_a_refusal(ana: Ana) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.read(like("karaoke", KARAOKE), "new.md")
+    await ana.group.release("ana", identify_source("new.md"), **{PROJECT: False})
+    await ana.group.release("ana")
+    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
+    assert await ana.list_heard() == [SUSHI]
+
+
+@pytest.mark.parametrize("origin", [{}, {"project": "another"}], ids=["private", "shared"])
+async def test_an_edited_entry_keeps_its_source(ana: Ana, origin: dict[str, str]) -> None:
+    entry = await ana.read(like("karaoke", KARAOKE), **origin)
+    edited = like("karaoke", "Karaoke is fine.").replace(origin="form")
+    form = Form(statements=[edited], transaction="edit", replaces=entry, sets_audience=True)
+    await ana.group.twins["ana"].editor.save_form(form)
+    assert await ana.list_heard() == []
+
+    if not origin:
+        await ana.group.release("ana")
+    assert await ana.list_heard(origin.get("project", PROJECT)) == ["Karaoke is fine."]
+
+
 async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> None:
     for number in range(60):
         await ana.read(like(f"dish {number}", f"I love dish {number}."))
@@ -206,7 +229,13 @@ async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> Non
 async def test_an_entry_that_was_released_by_hand_in_0_3_releases_no_other(ana: Ana) -> None:
     sushi = await ana.read(like("sushi", SUSHI))
     await ana.read(like("karaoke", KARAOKE))
-    await ana.append(Corrected(ids=[sushi], change="group", released_to=[PROJECT]))
+    repeated = await ana.read(like("sushi", "Sushi reminds me of zqxlover."), "letter.md")
+    shared = await ana.read(like("jazz", "Jazz!"), "memo.md", project="another")
+    memory = ana.group.twins["ana"].memory
+    await memory.refresh()
+    for ids in ([sushi, repeated], [shared]):
+        statements = {id: memory.fold.statements[id] for id in ids}
+        await ana.append(Corrected(ids=ids, change="group", statements=statements, released_to=[PROJECT]))
     assert await ana.list_heard() == [SUSHI]
     assert await ana.list_heard("joined-later") == []
     assert (await ana.describe()).partly_released_to == (PROJECT,)

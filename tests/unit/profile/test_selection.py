@@ -15,13 +15,13 @@ from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from parley.errors import LlmUnavailable
-from parley.events.project import CONVERSATION
 from parley.profile.access import AccessNeed
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
+from parley.profile.sources import CONVERSATION
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from tests.profiles import NOW, make_entry, make_profile
