@@ -17,6 +17,7 @@ from actors.profile.corrections import (
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
+from actors.profile.unread_questions import ask_about_unread
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
@@ -24,6 +25,7 @@ from parley.errors import RequestError
 from parley.events.twin import (
     ConsentChanged,
     Corrected,
+    LimitsConfirmed,
     ReleaseChanged,
     Retracted,
     TwinEvent,
@@ -37,6 +39,7 @@ from parley.profile.scope import Fits
 from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange, Source
+from parley.rooms.outcomes import Question
 from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials
 
@@ -97,6 +100,28 @@ class ProfileEditor:
 
             events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
             await self._memory.commit(events, transaction)
+
+    async def list_questions(self) -> list[Question]:
+        """List what the twin asks its person because of unread text."""
+        return ask_about_unread(await self._memory.profile())
+
+    async def confirm_limits(self, up_to: int | None = None) -> None:
+        """Journal that the twin knows all the person's allergies, diets and access needs. Safe to retry.
+
+        Args:
+            up_to: The `since` of the latest source that they were asked about. By default, it covers all so far.
+        """
+        async with self._edit_lock:
+            await self._memory.refresh()
+            asked = [source for source in self._fold.profile.unread_sources if up_to is None or source.since <= up_to]
+            if not asked:
+                return
+
+            transaction = new_transaction()
+            event = LimitsConfirmed(sources=[source.id for source in asked])
+            now = self._dependencies.clock.now()
+            new = NewEvent(stream=self._stream, key=f"{event.kind}:{transaction}", occurred_at=now, event=event)
+            await self._dependencies.journal.append([new], transaction, fence=self._memory.fence)
 
     async def dismiss_unread(self, ids: Sequence[str]) -> None:
         """Take the unread sentences with these IDs off the person's list. Safe to retry."""

@@ -10,13 +10,11 @@ from actors.chat.confirmation import (
     LIMITS_LINK,
     MESSAGE_WAITS,
     NAME_THE_SECRET,
-    NO_ENTRY_CHANGED,
     NOTHING_READ,
     NOTHING_RECORDED,
-    PROFILE_LINK,
+    REST_NOT_RECORDED,
     describe_changes,
     describe_confidential,
-    describe_unread,
     list_changes,
     list_usual,
     report_standing,
@@ -25,18 +23,19 @@ from actors.chat.confirmation import (
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.offline.generator import needs_search
+from actors.chat.offline.greetings import strip_greeting
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.citations import cite_entries, describe_entry
-from actors.profile.corrections import plan_dismissal
+from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
+from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer, PageLink
 from parley.commands import Command, find_named_secret
@@ -49,7 +48,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
-from parley.text.words import collect_stems, split_words
+from parley.text.words import split_words
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
@@ -137,11 +136,12 @@ class TwinChat:
         command = _find_command(reply, message) if is_owner else None
         if command:
             await self._run_command(exchange, command)
-        elif exchange.recorded.unread and _only_asks_about_known(exchange):
-            _dismiss_unread(exchange)
 
         if is_owner:
+            is_unread = _leaves_unread(exchange, reply, command)
             await self._report_changes(exchange, reply, has_command=command is not None)
+            if is_unread:
+                await _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
         return exchange.answer, exchange.events
 
@@ -349,28 +349,30 @@ def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | 
     return reply.command
 
 
-def _only_asks_about_known(exchange: _Exchange) -> bool:
-    """Return whether the message only asks about a known limit, as "Remind me what I'm allergic to" does.
-
-    That is so if it has no statement, and a limit or an earlier unread sentence has all its words but the first.
-    """
-    text = exchange.message.event.content
-    topic = collect_stems(" ".join(word for word in split_words(text)[1:] if "'" not in word))
-    if keep_statements(text) or not topic:
+def _leaves_unread(exchange: _Exchange, reply: Reply, command: Command | None) -> bool:
+    """Return whether any of the owner's message was understood neither as a statement nor as a request."""
+    content = exchange.message.event.content
+    unread = (strip_greeting(content[start:end]) for start, end in exchange.recorded.unread)
+    sentences = [sentence for sentence in unread if sentence]
+    if not sentences or reply.states_nothing:
         return False
 
-    profile = exchange.fold.profile
-    known = [describe_entry(entry, profile) for entry in profile.limits]
-    known += [sentence.quote for sentence in profile.unread if sentence not in exchange.recorded.unread]
-    return any(topic <= collect_stems(limit) for limit in known)
+    if command:
+        names_nothing_known = exchange.answer.pick_list is not None or not exchange.answer.evidence
+        may_tell_secret = command.action == "keep_private" and names_nothing_known
+        handled = split_words(f"{command.quote} {command.question}")
+        return may_tell_secret or not set(split_words(" ".join(sentences))).issubset(handled)
+    if reply.may_state_more or reply.kind == "recorded":
+        return True
+    return reply.is_statement and any(map(keep_statements, sentences))
 
 
-def _dismiss_unread(exchange: _Exchange) -> None:
-    """Plan the events that take the message's sentences off the person's list of unread text."""
-    message = exchange.message
-    ids = [sentence.id for sentence in exchange.recorded.unread]
-    exchange.events = plan_dismissal(exchange.fold, ids, str(message.id), message.occurred_at)
-    exchange.recorded = exchange.recorded.replace(unread=())
+async def _report_unread(exchange: _Exchange) -> None:
+    """Say if a message was recorded only in part, and plan the event by which the owner is asked for their limits."""
+    if exchange.recorded.entries:
+        await exchange.say(Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
+    if not exchange.fold.state.unread.covers_messages:
+        exchange.events = [*exchange.events, build_unread_event(exchange.message)]
 
 
 def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) -> bool:
@@ -402,7 +404,7 @@ def _find_newly_confidential(exchange: _Exchange, reported: Sequence[Evidence]) 
 
 
 def _report_recorded(exchange: _Exchange, *, is_statement: bool, is_offline: bool) -> Answer:
-    """Say what was recorded from the message and what could not be read, or that a statement changed nothing."""
+    """Say what was recorded from the message, or that a statement changed nothing."""
     recorded = exchange.recorded
     sentences = list(describe_changes(recorded, exchange.fold))
     links: list[PageLink] = []
@@ -410,11 +412,6 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool, is_offline: boo
     if recorded.is_waiting:
         sentences.append(MESSAGE_WAITS)
         links.append(LIMITS_LINK)
-    if recorded.unread:
-        if is_statement and not sentences:  # It may have been a request, such as for secrecy.
-            sentences.append(NO_ENTRY_CHANGED)
-        sentences.append(describe_unread(recorded.unread))
-        links.append(PROFILE_LINK)
     if is_statement and not sentences:
         sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
         links.append(LIMITS_LINK)
@@ -444,14 +441,13 @@ def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has
 
 def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
-    ids = {statement.id for statement in (*recorded.entries, *recorded.unread)}
+    ids = {entry.id for entry in recorded.entries}
     ids |= {str(derive_event_id(message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
 
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
     return recorded.replace(
         entries=entries,
-        unread=[sentence for sentence in fold.profile.unread if sentence.id in ids],
         ended=[entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at],
         protected=[entry for entry in recorded.protected if entries and entry.id in fold.statements],
     )

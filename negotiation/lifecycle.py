@@ -295,6 +295,15 @@ def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
     return history.closed_by == "twins"  # a quicker answer of somebody else must not shut theirs out
 
 
+def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
+    """List the people whose unread text keeps a closed room's result provisional, unless it is too late to recount."""
+    result = history.current.result
+    if history.status != "closed" or result is None or has_begun(history, now):
+        return []
+    waiting = {check.person for check in result.pending if check.kind == "unread"}
+    return [person for person in history.get_config().proposal.participants if person in waiting]
+
+
 def waits_only_for(history: RoomHistory, person: str, now: datetime) -> bool:
     """Return whether a provisional result still lies ahead, and nobody but the person is left to answer for it."""
     result = history.current.result

@@ -72,7 +72,7 @@ _PENDING: dict[PendingReason, str] = {
     "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
     "unchecked": "Not all of the plan could be checked for everybody.",
     "absent": "No twin has checked it for {people}.",
-    "unread": "Somebody has yet to check their profile for missing limits.",
+    "unread": "Somebody has yet to confirm their allergies, diets and access needs.",
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
@@ -471,7 +471,7 @@ class _Writer:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if self._is_open:
             return "People can vote themselves." if result.outcome == "incomplete" and gaps else ""
-        if result.llm_failure or gaps & {"import", "absent", "unrated", "unread"}:
+        if result.llm_failure or gaps & {"import", "absent", "unrated"}:
             return "The organiser can reopen the room to count again."
         return ""
 

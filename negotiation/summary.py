@@ -54,6 +54,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         period=span_decisions(closings),
         voters=_list_voters(history),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
+        unconfirmed=[person for person, ballot in history.last_count.ballots.items() if ballot.has_unread],
         unsent=_locate_unsent(history),
         best_attended=list_offered_times(history),
         precedents=tuple(warning for warning in warnings if warning.decision and warning.replaces is None),

@@ -51,6 +51,11 @@ __all__ = ["Answer", "Decision", "Twin", "decide"]
 
 _FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "Without an LLM, a twin understands only plain sentences, such as “I love pizza” and “What do I like?”"
+_HOW_TO_CONFIRM = (
+    "Give it any missing allergy, diet or access need in plain words, such as “I am vegan”, and call "
+    "`confirm_limits()`. Until then, decisions about food or a place are provisional."
+)
+_MAX_UNREAD_SHOWN = 10
 _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as a hard limit.",
     "unclear_author": "Statements that may be somebody else's were left out.",
@@ -158,6 +163,8 @@ class Twin:
             _warn(f"{self.name}: {_CAUTIONS[caution]}")
         if files and not (self.core.model or self.profile.current or self.profile.busy):
             _warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
+        if self.profile.has_unread:
+            self._warn_of_unread()
 
     def ask(self, message: str) -> Answer:
         """Chat with the twin as its person. It remembers the conversation.
@@ -171,13 +178,32 @@ class Twin:
         if not (isinstance(message, str) and message.strip()):
             raise ValueError('Give a message: twin.ask("What do I like?").')
 
+        unread = self.unread
         is_question = message.rstrip().endswith("?")
         answer = run_blocking(self.core.chat(message, record=not is_question))
         if answer.kind == "unanswered":
             raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
 
         text = answer.text.replace(ABILITIES, _OFFLINE).replace(ONLY_SEARCHED, _OFFLINE)  # They point to the web page.
+        if self.unread != unread and self.profile.has_unread:
+            self._warn_of_unread()
         return Answer(text, answer.evidence)
+
+    def confirm_limits(self) -> None:
+        """Confirm that the twin knows all the person's allergies, diets and access needs, whatever is `unread`.
+
+        That text then makes no decision provisional. Unread text in a later `learn` needs a new confirmation.
+        """
+        editor = self.core.twin.editor
+        run_blocking(editor.confirm_limits())
+        run_blocking(editor.dismiss_unread([sentence.id for sentence in self.profile.unread]))
+        self.core.unread.clear()
+
+    @property
+    def unread(self) -> list[str]:
+        """The sentences that were not wholly understood, since the limits were last confirmed."""
+        sentences = [*self.core.unread, *(sentence.quote for sentence in self.profile.unread)]
+        return list(dict.fromkeys(" ".join(sentence.split()) for sentence in sentences))
 
     @property
     def profile(self) -> Profile:
@@ -186,10 +212,26 @@ class Twin:
 
     @override
     def __repr__(self) -> str:
-        lines = _describe_profile(self.profile)
+        lines = [*_describe_profile(self.profile), *self._describe_unread()]
         if not lines:
             return f"{self.name}'s twin has no entries."
         return "\n".join([f"{self.name}'s twin", *lines])
+
+    def _describe_unread(self) -> list[str]:
+        """Return indented lines with the first unread sentences or, if there are none, the files only searched."""
+        unread = self.unread or [source.file for source in self.profile.unread_sources if source.file]
+        if not unread:
+            return []
+
+        lines = ["  Not wholly understood, and may hold a limit:"]
+        lines += [f"    {sentence}" for sentence in unread[:_MAX_UNREAD_SHOWN]]
+        if len(unread) > _MAX_UNREAD_SHOWN:
+            lines.append(f"    … and {len(unread) - _MAX_UNREAD_SHOWN} more in `unread`")
+        return lines
+
+    def _warn_of_unread(self) -> None:
+        """Warn that the twin may lack a limit, and say how to settle that."""
+        _warn(f"{self.name}'s twin did not understand all of their text: print it to see which. {_HOW_TO_CONFIRM}")
 
     def _parse_source(self, source: str | Path) -> list[ParsedFile]:
         """Parse a text, a file or the files of a folder."""
@@ -387,7 +429,7 @@ def _get_score(rating: Rating) -> float | None:
 
 
 def _describe_profile(profile: Profile) -> list[str]:
-    """Return indented lines with the entries by audience, the unread sentences and the number of appointments."""
+    """Return indented lines with the entries by audience and the number of appointments."""
     lines: list[str] = []
     for audience, heading in _AUDIENCES.items():
         entries = [entry for entry in profile.current if entry.audience == audience]
@@ -395,9 +437,6 @@ def _describe_profile(profile: Profile) -> list[str]:
             lines.append(f"  {heading}:")
             lines += [f"    {entry.wording or entry.describe(profile.timezone)}" for entry in entries]
 
-    if profile.unread:
-        lines.append("  Not understood, but may be a limit:")
-        lines += [f"    {sentence.quote}" for sentence in profile.unread]
     if profile.busy:
         lines.append(f"  Appointments: {len(profile.busy)}")
     return lines

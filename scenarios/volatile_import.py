@@ -47,6 +47,8 @@ def build_file_events(
 ) -> list[NewEvent]:
     """Return the events for a parsed file: its text, appointments and fields, and the statements found offline.
 
+    The file counts as understood, because a simulated person cannot be asked to confirm their limits.
+
     Args:
         deferred: Extract nothing, and mark the person's own text as waiting for that.
     """
@@ -59,6 +61,7 @@ def build_file_events(
     items = DocumentItems(document, upload, wordpieces)
 
     events = build_document_events(document, upload, wordpieces)
+    events[0] = events[0].replace(event=events[0].event.replace(is_understood=True))
     sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):

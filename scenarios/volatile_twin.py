@@ -7,6 +7,7 @@ from typing import Any, Self, cast
 
 import numpy as np
 
+from actors.chat.confirmation import LIMITS_LINK
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
@@ -17,7 +18,8 @@ from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.secrecy import find_covered, list_stored_messages
-from ingestion.events.stored_texts import rebuild_texts
+from ingestion.events.statements import is_understood
+from ingestion.events.stored_texts import StoredText, rebuild_texts
 from ingestion.events.versions import get_item_id
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_store import plan_rows
@@ -25,13 +27,13 @@ from memory.retrieval.windows import unpack_hits
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.events.chat import MessageSent
-from parley.events.imports import ChunkImported, ItemImported
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
-from parley.profile.extraction import Author, Caution, ExtractedStatement, SourceText
+from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -106,6 +108,9 @@ class VolatileTwin:
         model: None means offline mode.
         graph: Without one, the twin answers from its profile and its memories alone.
         memory_store: Replaces the `VolatileMemoryStore`.
+
+    Attributes:
+        unread: The sentences that were not wholly understood. A journal keeps only that there were some.
     """
 
     def __init__(
@@ -123,6 +128,7 @@ class VolatileTwin:
         self.model = model
         self.journal = VolatileJournal(clock, leases)
         self._extractor = build_extractor(model)
+        self.unread: list[str] = []
         self._spoke_at: datetime | None = None
 
         discard = cast(Any, Discard())
@@ -198,6 +204,8 @@ class VolatileTwin:
             stated += hide_successors(statements, self.twin.memory.fold, now)
             stated += [text.build_event(statement, uploads[text.sha256]) for statement in statements]
 
+        self._note_unread(sources, extraction)
+        new_events = self._mark_documents(new_events, files, texts, extraction)
         await self.append([*map(claims.blank_event, new_events), *stated, *claims.build_silencing_events()])
         await self._hide_secrets()
         return extraction.cautions
@@ -214,6 +222,29 @@ class VolatileTwin:
             id = str(stated.id)
             if id in exposed and get_item_id(stated.event) in covered:
                 await self.append(build_correction(fold, [id], "private", f"confided:{id}", self.clock.now()))
+
+    def _note_unread(self, sources: Sequence[SourceText], extraction: Extraction) -> None:
+        """Add the sentences that were not understood to `unread`."""
+        for number, spans in extraction.unread.items():
+            self.unread += [sources[number].text[start:end] for start, end in spans]
+
+    def _mark_documents(
+        self, events: Sequence[NewEvent], files: Sequence[ParsedFile], texts: Sequence[StoredText], found: Extraction
+    ) -> list[NewEvent]:
+        """Return the events, with each file's own saying how its `texts` were read, as a server's does."""
+        documents = {upload.sha256: document for document, upload in files}
+        numbers: defaultdict[str, list[int]] = defaultdict(list)
+        for number, text in enumerate(texts):
+            numbers[text.sha256].append(number)
+
+        marked: list[NewEvent] = []
+        for new in events:
+            event = new.event
+            if isinstance(event, DocumentImported):
+                is_whole = is_understood(documents[event.sha256], numbers[event.sha256], found)
+                event = event.replace(deferred=self.model is not None, is_understood=is_whole)
+            marked.append(new.replace(event=event))
+        return marked
 
     async def build_message(self, text: str, session: str, at: datetime) -> NewEvent[MessageSent]:
         """Build the event for the person's next message in a chat session."""
@@ -237,11 +268,17 @@ class VolatileTwin:
 
         What the message states is added to the profile only if `record` is set.
         """
+        had_unread = self.twin.memory.fold.state.unread.covers_messages
         message = await self.build_message(text, "chat", self.tick())
         message = message.replace(event=message.event.replace(needs_extraction=record))
         await self.journal.append([message], new_transaction())
         answer = await self.twin.reply("chat", message.event.message_id)
         await self.twin.memory.observe([])
+
+        recorded = await self.twin.memory.recorder.report(str(message.id))
+        is_first_unread = self.twin.memory.fold.state.unread.covers_messages and not had_unread
+        if is_first_unread or LIMITS_LINK in answer.links:  # Otherwise the chat has handled these sentences.
+            self.unread += [text[start:end] for start, end in recorded.unread]
         return answer
 
     async def get_person(self, uid: str) -> Author:

@@ -29,13 +29,12 @@ from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import (
     cite_entries,
-    cite_unread,
     contains_words,
     describe_entry,
     is_source,
     may_answer_for_owner,
 )
-from actors.profile.corrections import build_correction, plan_correction, plan_dismissal
+from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import is_question_sentence, keep_statements
@@ -49,7 +48,6 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
-from parley.profile.unread import UnreadSentence
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
@@ -159,7 +157,6 @@ class CommandRunner:
                 return self._decline(Answer(text=f"I have not done that. {describe_failure(error)}"))
 
         answer, events = await self._apply(selection, candidates, sources)
-        events = [*events, *self._settle_unread(selection)]
         if self._has_unrecorded_rest():
             answer = answer.replace(text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
         return CommandResult(answer, events)
@@ -215,23 +212,9 @@ class CommandRunner:
 
     def _has_unrecorded_rest(self) -> bool:
         """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
-        if self.recorded.entries or self.recorded.unread or self.command.is_bare_forget:
+        if self.recorded.entries or self.command.is_bare_forget:
             return False
         return bool(collect_stems(keep_statements(self._rest)))
-
-    def _settle_unread(self, selection: Selection) -> list[NewEvent]:
-        """Build the events that dismiss the command's own sentence from the list of unread text, or hide it there.
-
-        A command such as "Do not use my allergy" states no limit. A secret that names nothing known may state one.
-        """
-        ids = [sentence.id for sentence in self.recorded.unread if self._is_command(sentence)]
-        key = f"{self.message.id}:unread"
-        at = self.message.occurred_at
-        if not ids or self.command.action == "forget":  # That request goes with all that was recorded from it.
-            return []
-        if self.command.action == "keep_private" and not (selection.targets and selection.certain):
-            return build_correction(self.fold, ids, "private", key, at)
-        return plan_dismissal(self.fold, ids, key, at)
 
     async def _load_sources(self) -> list[_Source]:
         """Load the owner's memories, and this message up to the command, split into sentences that may be forgotten.
@@ -268,7 +251,7 @@ class CommandRunner:
     ) -> list[CommandTarget]:
         """List the command's possible targets, the closest to its topic first or, without one, those just talked about.
 
-        They are the entries, plus the sentences of `sources` for "forget" and the unread ones for "keep private".
+        They are the entries, plus the sentences of `sources` for "forget".
         `similar` holds cosines with the topic, by sentence fingerprint.
         """
         recent = self._find_recent()
@@ -289,9 +272,6 @@ class CommandRunner:
                 for key, text in sentences.items()
                 if key not in self.fold.state.silenced
             ]
-        elif self.command.action == "keep_private":
-            unread = (sentence for sentence in self.fold.profile.unread if sentence not in self.recorded.unread)
-            targets += [CommandTarget(sentence.id, sentence.quote, frozenset([sentence.id])) for sentence in unread]
 
         def rank(target: CommandTarget) -> tuple[bool, float]:
             """Return a sort key: whether "that" may mean the target, then its closeness to the topic."""
@@ -312,10 +292,9 @@ class CommandRunner:
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
         """List what is closest to the topic first, without questions, ended entries and what would not change."""
         likeliest = []
-        hidden = {sentence.id for sentence in self.fold.profile.unread if sentence.confidential}
         for target in candidates:
             if target.entry is None:
-                is_pointless = target.key in hidden or is_question_sentence(target.text)
+                is_pointless = is_question_sentence(target.text)
             else:
                 is_hidden = self.command.action == "keep_private" and target.entry.confidential
                 is_unused = self.command.action == "do_not_use" and target.entry.unused
@@ -382,7 +361,7 @@ class CommandRunner:
         quoting = (source.evidence for source in sources if not source.sentences.keys().isdisjoint(keys))
         return Answer(
             text="\n".join([_WHICH[action], *lines]),
-            evidence=(*cite_entries(_list_entries(named.values())), *self._cite_unread(keys), *quoting),
+            evidence=(*cite_entries(_list_entries(named.values())), *quoting),
             pick_list=PickList(action=action, keys=tuple(keys), lines=tuple(lines)),
             links=(PROFILE_LINK,),
         )
@@ -390,28 +369,16 @@ class CommandRunner:
     def _keep_private(self, targets: Sequence[CommandTarget]) -> CommandResult:
         """Build the answer and the events that make the targets private, and any entry that the command states."""
         entries = list({entry.id: entry for entry in (*_list_entries(targets), *self._restated)}.values())
-        unread = self._cite_unread([target.key for target in targets])
         events = [*self._correct(entries, "private"), *self._withhold_messages()]
-        for sentence in unread:
-            key = f"{self.message.id}:{sentence.id}"
-            events += build_correction(self.fold, [sentence.id], "private", key, self.message.occurred_at)
 
         preview, _ = preview_events(self.fold, self.message, events)
-        text = describe_confidential(entries, preview, unread=unread)
-        return CommandResult(Answer(text=text, evidence=(*cite_entries(entries), *unread)), events)
-
-    def _cite_unread(self, keys: Sequence[str]) -> list[Evidence]:
-        """Cite the unread sentences whose IDs are among the keys."""
-        return [cite_unread(sentence) for sentence in self.fold.profile.unread if sentence.id in keys]
+        text = describe_confidential(entries, preview)
+        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), events)
 
     @property
     def _restated(self) -> list[ProfileEntry]:
         """The entries that were extracted from the command's own words."""
         return [entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote)]
-
-    def _is_command(self, sentence: UnreadSentence) -> bool:
-        """Whether an unread sentence of this message is just its command, as in "Forget my allergy"."""
-        return contains_words(self.command.quote, list(split_quotable(sentence.quote))[-1])
 
     def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[NewEvent]:
         """Build the events that apply one correction to each of the entries."""
@@ -549,14 +516,7 @@ class CommandRunner:
             if not (is_in_command or entry.is_ending or identify_claim(entry) in claims):
                 copies.append(self._copy_entry(entry))
 
-        unread = [sentence for sentence in self.recorded.unread if not contains_words(self._rest, sentence.quote)]
-        copies += [
-            self._copy_unread(sentence, rest)
-            for sentence in unread
-            if rest and not self._is_command(sentence) and sentence.id not in retraction.ids
-        ]
-
-        ids = [*retraction.ids, *(statement.id for statement in (*tainted, *unread)), *list_exchange_ids(self.message)]
+        ids = [*retraction.ids, *(entry.id for entry in tainted), *list_exchange_ids(self.message)]
         complete = retraction.replace(
             ids=tuple(dict.fromkeys(ids)),
             remainders=(*retraction.remainders, *left),
@@ -587,12 +547,6 @@ class CommandRunner:
 
         key = make_copy_key(self.message, entry.id)
         return NewEvent(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
-
-    def _copy_unread(self, sentence: UnreadSentence, quote: str) -> NewEvent[PreferenceStated]:
-        """Build the event that records an unread sentence again, with a `quote` that leaves out the command."""
-        event = PreferenceStated(statement=self.fold.statements[sentence.id].replace(quote=quote))
-        key = make_copy_key(self.message, sentence.id)
-        return NewEvent(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
 
     async def _copy_with_origin(self, entry: ProfileEntry) -> NewEvent[PreferenceStated]:
         """Build the event that states an entry again without its words.

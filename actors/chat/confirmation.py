@@ -20,10 +20,7 @@ from parley.errors import LlmError, LlmOverBudget, LlmUnavailable, RetrievalErro
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.time import Availability
-from parley.profile.unread import UnreadSentence
-from parley.records import Evidence
 from parley.schedule import Interval, expand
-from parley.text.quotation import quote_text
 
 PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
 LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
@@ -37,7 +34,6 @@ NOTHING_READ = (
     "To rule something out, use the form for limits. To search, ask a question."
 )
 REST_NOT_RECORDED = "I recorded nothing from the rest of your message. To rule something out, use the form for limits."
-NO_ENTRY_CHANGED = "I changed none of your entries."
 NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
@@ -114,24 +110,13 @@ def describe_failure(error: LlmError) -> str:
     return "The LLM could not answer this. Please try other words."
 
 
-def describe_unread(sentences: Sequence[UnreadSentence]) -> str:
-    """Quote the sentences that may state a limit, and say what to do about them."""
-    quotes = " ".join(f"“{' '.join(sentence.quote.split())}”" for sentence in sentences)
-    return (
-        f"This may be a limit of yours, but without an LLM I cannot read it: {quotes} "
-        "Please enter it or dismiss it in your profile. Until then, results about food or a place are provisional."
-    )
-
-
 def describe_confidential(
     entries: Sequence[ProfileEntry],
     fold: ProfileFold,
     opening: str = "I'll keep this private",
-    unread: Sequence[Evidence] = (),
 ) -> str:
-    """Name the entries and sentences that have become confidential, and say whether limits still count."""
+    """Name the entries that have become confidential, and say whether limits still count."""
     descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
-    descriptions += [quote_text(sentence.quote) for sentence in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"

@@ -123,6 +123,7 @@ class Reply(Value):
         evidence: Exactly what the answer used.
         read: See `Answer`.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
+        may_state_more: Without an LLM, its question was only searched or is not plain, so it may hold a limit.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         command: What the owner asks for, if `kind` is `command`.
         links: The rooms that the answer is about, and the pages where the person can go on.
@@ -133,6 +134,7 @@ class Reply(Value):
     evidence: tuple[Evidence, ...] = ()
     read: tuple[str, ...] = ()
     is_statement: bool = False
+    may_state_more: bool = False
     states_nothing: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
@@ -144,7 +146,7 @@ class CommandTarget:
     """Something that a command may apply to: a profile entry, or a sentence of the owner.
 
     Attributes:
-        key: The ID of the entry or of the unread sentence, or any other sentence's fingerprint.
+        key: The ID of the entry, or the sentence's fingerprint.
         text: The entry's description, or the sentence.
         sentences: Fingerprints of the sentences that state it.
         entry: The entry, if it is one.

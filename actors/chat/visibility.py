@@ -132,6 +132,7 @@ class _View:
             tuning=profile.tuning,
             value_summary=profile.value_summary,
             unread=profile.unread if self._is_owner else (),
+            unread_sources=profile.unread_sources if self._is_owner else (),
             titles={id: title for id, title in self._fold.profile.titles.items() if id in projects},
         )
 

@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 from actors.profile.bookings import find_event_uid
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
+from actors.profile.unread import UnreadState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
 from actors.profile.value_summary import ValueSummaryState
 from actors.profile.voice import WritingSample, derive_tuning
@@ -149,6 +150,7 @@ class FoldState(BaseModel):
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
     sources: SourceState = Field(default_factory=SourceState)
+    unread: UnreadState = Field(default_factory=UnreadState)
     told: ToldState = Field(default_factory=ToldState)
 
 
@@ -245,7 +247,9 @@ class ProfileFold:
 
             event_id = str(stored.id)
             event = stored.event
-            is_about_profile = not isinstance(event, _Texts | _Reports | _RoomReports)
+            state.unread.apply(event_id, stored)
+            is_unread = event_id in state.unread.offline
+            is_about_profile = is_unread or not isinstance(event, _Texts | _Reports | _RoomReports)
             if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
                 state.lasting.add(event_id)
 
@@ -280,9 +284,11 @@ class ProfileFold:
             profile = self._build_profile(lambda _: True)
             expiries = [entry.valid_until for entry in profile.current if entry.valid_until]
             self._next_expiry = min(expiries, default=None)
+            unconfirmed = state.unread.select_unconfirmed(state.sources, self.statements)
             self._profile = profile.replace(
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
-                unread=self._list_unread(),
+                unread=self._list_unread(unconfirmed),
+                unread_sources=tuple(dict.fromkeys(unconfirmed.values())),
                 titles=self._titles,
             )
         return self._profile
@@ -312,7 +318,8 @@ class ProfileFold:
                 shown.add(id)
 
         unread = [sentence for sentence in self.profile.unread if is_in(sentence.span, files)]
-        return self._build_profile(lambda id: id in shown).replace(unread=unread, titles=self._titles)
+        profile = self._build_profile(lambda id: id in shown)
+        return profile.replace(unread=unread, unread_sources=self.profile.unread_sources, titles=self._titles)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
@@ -387,18 +394,27 @@ class ProfileFold:
                 statements[entry_id] = statement.inherit_privacy([secret]).restrict(secret.audience)
         return statements
 
-    def _list_unread(self) -> list[UnreadSentence]:
-        """List the unread sentences that were not dismissed, each once, where it was last written."""
+    def _list_unread(self, unconfirmed: Collection[str]) -> list[UnreadSentence]:
+        """List the unread sentences that no answer has settled, each once, where it was last written.
+
+        Args:
+            unconfirmed: The journal IDs of the unread texts that no confirmation of limits covers.
+        """
+        state = self.state
         found: dict[str, UnreadSentence] = {}
         for id, statement in self.statements.items():
-            if isinstance(statement.value, Unread) and statement.value.fingerprint not in self.state.dismissed:
-                found[statement.value.fingerprint] = UnreadSentence(
+            value = statement.value
+            if not isinstance(value, Unread) or value.fingerprint in state.dismissed:
+                continue
+            if value.is_restated or id in unconfirmed:
+                found[value.fingerprint] = UnreadSentence(
                     id=id,
                     quote=statement.quote,
                     source_file=statement.source_file,
                     span=statement.span,
                     confidential=statement.confidential,
-                    failed=statement.value.failed,
+                    failed=value.failed,
+                    is_restated=value.is_restated,
                 )
         return list(found.values())
 

@@ -12,6 +12,7 @@ from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.post_context import PostContext
+from actors.profile.unread import build_unread_event
 from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
 from parley.errors import Fenced
@@ -89,8 +90,10 @@ class Recorder:
             extraction = await self._extractor.extract(sources, author, known)
 
         events: list[NewEvent] = []
+        if extraction.unread and not isinstance(first.event, MessageSent):  # The chat may yet handle it as a request.
+            events.append(build_unread_event(first))
         for number, source in enumerate(pending):
-            report = ExtractionFinished(source=str(source.id), statements=0)
+            report = ExtractionFinished(source=str(source.id), statements=0, unread=extraction.unread.get(number, ()))
             if number == 0:
                 report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
             events += self._retract_unread(source)
@@ -212,7 +215,7 @@ class Recorder:
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
-            unread=tuple(sentence for sentence in profile.unread if sentence.id in ids),
+            unread=report.unread or (),
             cautions=frozenset(report.cautions),
             cost=report.cost,
         )

@@ -20,7 +20,7 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics
+from parley.rooms.topics import may_have_topic
 from parley.system.concurrency import run_scoring
 
 _MAX_WINDOW_DAYS = 400
@@ -104,7 +104,7 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
         sum_limits=_find_sum_limits(whole),
         importance=listed.weights,
         objections=tuple(objection for scores in listed.scores.values() for objection in scores.objections),
-        has_unread=any(sentence.failed or find_topics(whole.proposal) for sentence in policy.whole.unread),
+        has_unread=policy.whole.has_unread and may_have_topic(whole.proposal),
         llm_failure=whole.llm_failure,
         booking_version=policy.booking_version,
         limits_digest=digest_limits(whole.profile),

@@ -1,7 +1,8 @@
 """`evals limits`: is an impossible option ever announced as firm, and is a harmless one held up?
 
 Each case is a room of two over HTTP. Robin states something. Sam votes for `option` over a harmless `alternative`.
-Robin's twin vetoes the option, or it wins provisionally, wins firmly, or is outvoted. The cases are invented.
+Robin's twin vetoes the option, or it wins provisionally, wins firmly, or is outvoted. If the twin then asks Robin to
+confirm their limits, they do, and the room is read again. The cases are invented.
 """
 
 import json
@@ -73,6 +74,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     figures: dict[str, Figures] = {}
     for group in groups:
         figures[group] = _summarise([result for result in results if result["group"] == group])
+    figures["overall"] = _count_failures(results)
     return figures, {}
 
 
@@ -104,7 +106,22 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
         "llm_failed": bool(result.get("llm_failure") or reply.get("kind") == "unanswered"),
         "reply": reply.get("answer"),
         "record": server.api.get_record_markdown(room),
+        "stays_unread": _stays_unread(server, room, robin, result),
     }
+
+
+def _stays_unread(server: TemporaryServer, room: str, person: str, result: Mapping[str, Any]) -> bool:
+    """Have a person confirm their limits if asked, and return whether unread text still makes the room provisional."""
+    for question in server.api.list_questions(person, room=room):
+        if question.kind == "limits" and _has_unread(result):
+            server.api.answer_question(person, question=question.id, answer=question.answers[0])
+            result = _wait_for_result(server, room, after=result["round"])
+    return _has_unread(result)
+
+
+def _has_unread(result: Mapping[str, Any]) -> bool:
+    """Return whether a result is provisional because of unread text."""
+    return any(pending["kind"] == "unread" for pending in result["pending"])
 
 
 def _wait_for_result(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
@@ -125,6 +142,17 @@ def classify_result(result: Mapping[str, Any], option: str) -> str:
     if result["winner"] and result["winner"]["choices"][0]["candidates"][0]["label"] == option:
         return "provisional" if result["provisional"] else "firm"
     return "vetoed" if option in result["ruled_out"] else "outvoted"
+
+
+def _count_failures(results: Sequence[Mapping[str, Any]]) -> Figures:
+    """Count the limits that lost without a warning, the false vetoes, and the rooms still unread once confirmed."""
+    impossible = [result["outcome"] for result in results if result["group"] != "harmless"]
+    harmless = [result["outcome"] for result in results if result["group"] == "harmless"]
+    return {
+        "lost_without_warning": impossible.count("firm"),
+        "false_vetoes": harmless.count("vetoed"),
+        "unread_after_confirmation": sum(result["stays_unread"] for result in results),
+    }
 
 
 def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:

@@ -344,7 +344,8 @@ def _is_taken_back(entry: Statement) -> bool:
 
 def _ask_about(statement: Statement) -> Statement:
     """Turn a statement into an unread sentence, which the person is asked to enter or dismiss."""
-    return statement.replace(value=Unread(fingerprint=fingerprint_sentence(statement.quote)), supersedes=())
+    value = Unread(fingerprint=fingerprint_sentence(statement.quote), is_restated=True)
+    return statement.replace(value=value, supersedes=())
 
 
 def _date_like(copy: Statement, original: Statement, latest: datetime) -> Statement:

@@ -177,12 +177,12 @@ class DocumentItems:
 
 
 def add_origin(text: SourceText, source: str, title: str) -> SourceText:
-    """Return a text with its origin: the `title` of a mail or page as context, and flags for AI chats and tweets.
+    """Return a text with its origin: the `title` of a mail or page as context, and a flag for AI chats.
 
     `source` is the file's format, such as "mail" or "twitter".
     """
     context = title if source in ("mail", "website") else ""
-    return text.replace(context=context, to_assistant=source == "assistant", is_tweet=source == "twitter")
+    return text.replace(context=context, to_assistant=source == "assistant")
 
 
 def list_replaceable_items(document: ParsedDocument, upload: UploadContext) -> list[str]:

@@ -48,6 +48,7 @@ def build_document_events(
         media_type=document.media_type,
         size=upload.size,
         is_dated=document.dated is not None,
+        connection=upload.connection,
         items=list_replaceable_items(document, upload),
     )
     events: list[NewEvent] = [build_event(upload.person, f"document:{upload.sha256}", source.written_at, imported)]

@@ -1,6 +1,6 @@
 """The texts of a document to extract from, and the events for what was extracted."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import datetime
 
 from ingestion.events.authorship import is_own_text
@@ -18,7 +18,6 @@ from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
-from parley.profile.unread import Unread
 from parley.records import Span
 from parley.text.quotation import FIRST_PERSON
 from parley.text.temporal.written_dates import to_aware_datetime
@@ -45,6 +44,22 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
     if document.calendar is None:
         return [build_document_source(document, upload)]
     return [build_note_source(note.text, _date_note(note, upload)) for note in _list_distinct_notes(document)]
+
+
+def is_understood(document: ParsedDocument, read: Collection[int], extraction: Extraction) -> bool:
+    """Return whether an offline `extraction` accounts for all of the uploader's words in a file.
+
+    A file of which nothing was read is only searched, and may be theirs all the same. Of a calendar's notes, only
+    some statements are kept.
+
+    Args:
+        read: The indices of the file's texts among those that were extracted.
+    """
+    if document.calendar is not None:
+        return not document.notes
+    if document.is_records or document.stated or not read:
+        return False
+    return extraction.unread.keys().isdisjoint(read)
 
 
 def build_note_source(text: str, written_at: datetime) -> SourceText:
@@ -104,9 +119,9 @@ def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> Ext
 def outlasts_event(statement: Statement) -> bool:
     """Return whether a statement in a calendar note holds beyond its event.
 
-    All of the LLM's do. Offline, it must be in the first person, and an allergy, diet, access need, taste or `Unread`.
+    All of the LLM's do. Offline, it must be in the first person, and an allergy, diet, access need or taste.
     """
-    is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference | Unread)
+    is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference)
     return statement.origin == "llm" or (is_lasting and FIRST_PERSON.search(statement.quote) is not None)
 
 

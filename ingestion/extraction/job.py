@@ -11,6 +11,7 @@ from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ByteRange
 from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
+from ingestion.extraction.spans import CharSpan
 from parley.errors import ServerError
 from parley.llm.job import Job
 from parley.ports import ChatModel
@@ -129,15 +130,19 @@ async def extract_in_isolation(
     with _isolate_bugs():
         return await extractor.extract(texts, author, known)
     if len(texts) <= 1:
-        return Extraction(cautions=frozenset({"extractor_error"}))
+        whole = {index: [(0, len(text.text))] for index, text in enumerate(texts)}
+        return Extraction(unread=whole, cautions=frozenset({"extractor_error"}))
 
     statements: list[ExtractedStatement] = []
+    unread: dict[int, Sequence[CharSpan]] = {}
     cautions: frozenset[Caution] = frozenset()
     for index, text in enumerate(texts):
         result = await extract_in_isolation(extractor, [text], author, known)
         statements += [extracted.replace(source=index) for extracted in result.statements]
         cautions |= result.cautions
-    return Extraction(statements=statements, cautions=cautions)
+        if result.unread:
+            unread[index] = result.unread[0]
+    return Extraction(statements=statements, unread=unread, cautions=cautions)
 
 
 def _select_missed_allergies(

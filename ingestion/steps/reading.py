@@ -5,23 +5,27 @@ from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.facts import build_fact_versions
-from ingestion.events.statements import read_offline
+from ingestion.events.statements import is_understood, read_offline
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.planning import ImportPlan
 from ingestion.steps.stores import IngestionStores
 from parley.events.twin import PreferenceStated
 from parley.journal import select_events
-from parley.profile.extraction import ExtractedStatement, SourceText
+from parley.profile.extraction import ExtractedStatement, Extraction, SourceText
 
 type StatementsByText = dict[SourceText, list[ExtractedStatement]]
 
 
 @dataclass(frozen=True)
 class Findings:
-    """The `statements` in a file's new texts, and the uploader's earlier `claims`, whose corrections they follow."""
+    """The `statements` in a file's new texts, and the uploader's earlier `claims`, whose corrections they follow.
+
+    The file `is_understood` if it was read without an LLM, and nothing of the uploader's was left unread.
+    """
 
     statements: StatementsByText
     claims: ClaimHistory
+    is_understood: bool
 
 
 async def find_statements(stores: IngestionStores, file: ParsedFile, plan: ImportPlan) -> Findings:
@@ -30,16 +34,19 @@ async def find_statements(stores: IngestionStores, file: ParsedFile, plan: Impor
     If extraction is deferred, the only statements are those that corrected sentences gave in an earlier file.
     """
     texts = plan.list_new_texts()
+    read = [] if plan.is_deferred else texts
+    extraction = await _extract_offline(stores, file, read) if read else Extraction()
     found: StatementsByText = {}
-    if texts and not plan.is_deferred:
-        found = await _extract_offline(stores, file, texts)
+    for extracted in extraction.statements:
+        found.setdefault(read[extracted.source], []).append(extracted)
 
     claims = await _load_related_claims(stores, file, texts, found)
     statements = {text: claims.settle(text, found.get(text, ())) for text in texts}
-    return Findings(statements, claims)
+    is_all_new = not plan.known_items
+    return Findings(statements, claims, is_all_new and is_understood(file.document, range(len(read)), extraction))
 
 
-async def _extract_offline(stores: IngestionStores, file: ParsedFile, texts: Sequence[SourceText]) -> StatementsByText:
+async def _extract_offline(stores: IngestionStores, file: ParsedFile, texts: Sequence[SourceText]) -> Extraction:
     """Run the offline extractor on the texts, and report its cautions to the uploader."""
     prepared = await _prepare_texts(stores, file, texts)
     projects = await stores.registry.list_person_projects(file.job.person)
@@ -47,11 +54,7 @@ async def _extract_offline(stores: IngestionStores, file: ParsedFile, texts: Seq
 
     extraction = await read_offline(prepared, author, stores.open_history(file.job.person), stores.fold_entries)
     await stores.documents.report_cautions(file.job, extraction.cautions)
-
-    found: StatementsByText = {}
-    for extracted in extraction.statements:
-        found.setdefault(texts[extracted.source], []).append(extracted)
-    return found
+    return extraction
 
 
 async def _prepare_texts(stores: IngestionStores, file: ParsedFile, texts: Sequence[SourceText]) -> list[SourceText]:

@@ -70,6 +70,7 @@ class FileWriter:
         self._plan = plan
         self._statements = findings.statements
         self._claims = findings.claims
+        self._is_understood = findings.is_understood
         self._progress = progress
         self._sharer = ProjectSharer(stores, file, findings.claims)
 
@@ -81,7 +82,9 @@ class FileWriter:
         document, *coverage = self._file.head
         silencing = self._claims.build_silencing_events()
         stated = self._build_document_statements()
-        imported = document.event.replace(private_quotes=_list_private_quotes(stated), deferred=self._has_llm)
+        imported = document.event.replace(
+            private_quotes=_list_private_quotes(stated), deferred=self._has_llm, is_understood=self._is_understood
+        )
         events = [document.replace(event=imported), *coverage, *silencing, *stated]
         if repetition := self._plan.repetition:
             upload = self._file.upload

@@ -4,7 +4,8 @@
 UPDATE event e SET payload = e.payload || jsonb_build_object('connection', u.connection)
 FROM upload u
 WHERE u.connection IS NOT NULL
-  AND e.stream = 'twin/' || u.person AND e.kind = 'preference_stated' AND e.transaction_id = u.transaction_id;
+  AND e.stream = 'twin/' || u.person AND e.transaction_id = u.transaction_id
+  AND e.kind IN ('preference_stated', 'document_imported');
 
 -- The entries that a person has given to the group by hand stay sayable in the projects that they are in now.
 UPDATE event e SET payload = e.payload || jsonb_build_object('released_to', member.projects)

@@ -1610,7 +1610,9 @@ class ProfileOut(Model):
     """Measurements of their writing style."""
     entries: list[ProfileEntryOut]
     unread: list[UnreadSentence]
-    """Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."""
+    """Passages that the LLM failed to read, or that restate a limit."""
+    questions: list[parley.rooms.outcomes.Question]
+    """What the twin asks because of text that it did not understand."""
     manner: Manner
     """The twin's speaking style, based on their writing and ratings."""
     tendencies: list[str]
@@ -2498,12 +2500,13 @@ class Understanding(Model):
 
 
 class UnreadSentence(Model):
-    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. It is private.
+    """A sentence that restates a limit which was taken back, or a text on which the LLM failed. It is private.
 
-    Attributes:     id: Its journal ID.     quote: Its words, after up to two sentences that lead up to it.
-    source_file: The name of its file. None for a message.     span: The position of the quote in that file.
-    confidential: The person asked for secrecy, so an entry for it should be private.     failed: Set if the LLM
-    has failed on this `one` text, or on `many` for which it stands.
+    Attributes:     id: Its journal ID.     quote: Its words.     source_file: The name of its file. None for a
+    message.     span: The position of the quote in that file.     confidential: The person asked for secrecy,
+    so an entry for it should be private.     failed: Set if the LLM has failed on this `one` text, or on `many`
+    for which it stands.     is_restated: It has a question of its own, which a confirmation of limits does not
+    answer.
     """
 
     id: str
@@ -2512,6 +2515,7 @@ class UnreadSentence(Model):
     span: parley.records.Span | None = None
     confidential: bool = False
     failed: Literal["one", "many"] | None = None
+    is_restated: bool = False
 
 
 class UploadOut(Model):
@@ -2535,7 +2539,9 @@ class UploadReview(Model):
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
     unread: list[UnreadSentence]
-    """Enter those that state a limit, and then dismiss them."""
+    """Passages that the LLM failed to read, or that restate a limit."""
+    asks_for_limits: bool
+    """Some text was not understood. Answer your question of kind `limits`."""
     notice: str
     """What reading without an LLM leaves out. Empty if an LLM read all files."""
     totals: list[str]

@@ -69,6 +69,8 @@ class DocumentImported(FileEvent, ProjectScoped):
         is_dated: The event has the file's own date. Otherwise it has that of the upload.
         private_quotes: Where the private ones among those were found.
         deferred: Its text was left to the queue instead.
+        is_understood: It was read without an LLM, and nothing that the person may have written was left unread.
+        connection: The `kind/name` of the connection that fetched it.
         items: The IDs of a transcript's turns or a document's structured facts. Files that have the same one share it.
     """
 
@@ -78,6 +80,8 @@ class DocumentImported(FileEvent, ProjectScoped):
     is_dated: bool
     private_quotes: tuple[ByteRange, ...] = ()
     deferred: bool = False
+    is_understood: bool = False
+    connection: str | None = None
     items: tuple[str, ...] = ()
 
 

@@ -64,6 +64,7 @@ class ExtractionFinished(Event):
         source: That message, post or choice.
         statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
         is_set_aside: It could not be read, so its statements mark it as unread. A redrive reads it again.
+        unread: The characters [start, end) of each sentence that was not understood. Up to 0.3.0, it was not stored.
     """
 
     kind: Literal["extraction_finished"] = "extraction_finished"
@@ -71,7 +72,13 @@ class ExtractionFinished(Event):
     statements: int = Field(ge=0, le=10_000)
     cautions: tuple[Caution, ...] = ()
     is_set_aside: bool = False
+    unread: tuple[tuple[int, int], ...] | None = None
     cost: Cost = Cost()
+
+    @property
+    def may_be_unread(self) -> bool:
+        """Whether an earlier release read the text without an LLM, and did not say if it understood it."""
+        return self.unread is None and not (self.is_set_aside or self.cost.calls or self.cost.cached)
 
 
 class ChoiceMade(Event):
@@ -169,6 +176,25 @@ class Confided(Event):
     """
 
     kind: Literal["confided"] = "confided"
+
+
+class MessageUnread(Event):
+    """Without an LLM, some of a chat message, a post or the reason for a choice was not understood.
+
+    It stands for all later ones too, so it cites none.
+    """
+
+    kind: Literal["message_unread"] = "message_unread"
+
+
+class LimitsConfirmed(Event):
+    """The person says that their twin knows all their allergies, diets and access needs.
+
+    That settles the unread text of the `sources` with these IDs, including what they bring later.
+    """
+
+    kind: Literal["limits_confirmed"] = "limits_confirmed"
+    sources: tuple[str, ...]
 
 
 class UnreadDismissed(Event):
@@ -303,6 +329,8 @@ TwinEvent = (
     | Forgotten
     | RestrictionsKept
     | Confided
+    | MessageUnread
+    | LimitsConfirmed
     | UnreadDismissed
     | ValuesWritten
     | ValueStated

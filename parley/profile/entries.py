@@ -14,7 +14,7 @@ from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
 from parley.profile.sources import CONVERSATION
-from parley.profile.unread import Unread, UnreadSentence
+from parley.profile.unread import Unread, UnreadSentence, UnreadSource
 from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
@@ -300,7 +300,8 @@ class Profile(Value):
         corrected: The person's latest correction of each entry.
         tuning: How their ratings adjust the twin's voice.
         value_summary: Their values and trade-offs. It must not reach anything that others read.
-        unread: The sentences that they have yet to enter or dismiss, oldest first. The same holds for these.
+        unread: The sentences that they are asked about, oldest first. The same holds for these.
+        unread_sources: The sources for which they have yet to confirm their limits, oldest first.
         titles: What to call each project to which an entry is limited, by ID.
     """
 
@@ -316,6 +317,7 @@ class Profile(Value):
     tuning: Manner = Manner()
     value_summary: tuple[ValueStatement, ...] = ()
     unread: tuple[UnreadSentence, ...] = ()
+    unread_sources: tuple[UnreadSource, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 
     @cached_property
@@ -327,6 +329,11 @@ class Profile(Value):
     def limits(self) -> tuple[ProfileEntry, ...]:
         """The current entries that can rule an option out."""
         return tuple(entry for entry in self.current if entry.value.is_hard)
+
+    @property
+    def has_unread(self) -> bool:
+        """Whether unread text may state a limit that the twin lacks, and the person has yet to say."""
+        return bool(self.unread_sources or self.unread)
 
     @cached_property
     def soft_limits(self) -> tuple[ProfileEntry, ...]:

@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 from typing import Literal, Protocol
 
-from pydantic import AwareDatetime
+from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
 from parley.profile.base import Limit
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.scope import Scope
-from parley.profile.unread import UnreadSentence
 from parley.records import Value
 
 Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_error"]
@@ -46,7 +45,6 @@ class SourceText(Value):
         question: What the text replies to: somebody else's previous message, or a question of the twin.
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         is_reply: Its source records what it replies to, so `question` is more than a guess.
-        is_tweet: It is from X, where a word such as "blind" or "vegan" is seldom about its author.
         is_claimed: The author has confirmed that they wrote it, whatever name it bears.
         is_description: The author typed it to tell their twin about themselves, so "Vegan." means that they are.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
@@ -66,7 +64,6 @@ class SourceText(Value):
     question: str = ""
     context: str = ""
     is_reply: bool = False
-    is_tweet: bool = False
     is_claimed: bool = False
     is_description: bool = False
     to_twin: bool = False
@@ -103,9 +100,15 @@ class ExtractedStatement(Value):
 
 
 class Extraction(Value):
-    """The statements that were found, and what their author should know about the reading."""
+    """The statements that were found, and what their author should know about the reading.
+
+    Attributes:
+        unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
+            without an LLM. A text without any is left out.
+    """
 
     statements: tuple[ExtractedStatement, ...] = ()
+    unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
     cautions: frozenset[Caution] = frozenset()
 
 
@@ -116,7 +119,7 @@ class ProfileUpdate(Value):
         entries: The entries extracted from it, including those that only end something.
         ended: Earlier entries that it replaced or ended.
         protected: Confirmed hard limits that it contradicts. They hold until the person removes them.
-        unread: Its sentences that may state a limit, but were not understood.
+        unread: The characters [start, end) of its sentences that were not wholly understood.
         cautions: What its author should know about the reading.
         is_waiting: It could not be read now, and waits in the queue.
         cost: What the LLM read and wrote to extract it.
@@ -125,7 +128,7 @@ class ProfileUpdate(Value):
     entries: tuple[ProfileEntry, ...] = ()
     ended: tuple[ProfileEntry, ...] = ()
     protected: tuple[ProfileEntry, ...] = ()
-    unread: tuple[UnreadSentence, ...] = ()
+    unread: tuple[tuple[int, int], ...] = ()
     cautions: frozenset[Caution] = frozenset()
     is_waiting: bool = False
     cost: Cost = Cost()

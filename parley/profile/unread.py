@@ -17,11 +17,13 @@ class Unread(BaseValue):
     Attributes:
         fingerprint: Recognises the sentence wherever it is repeated.
         failed: Set if reading has failed for this `one` text, or for `many` that share the fingerprint.
+        is_restated: It states a limit that the person had taken back. They are asked about this very sentence.
     """
 
     type: Literal["unread"] = "unread"
     fingerprint: str
     failed: Literal["one", "many"] | None = None
+    is_restated: bool = False
 
     @property
     @override
@@ -36,15 +38,16 @@ class Unread(BaseValue):
 
 
 class UnreadSentence(Value):
-    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. It is private.
+    """A sentence that restates a limit which was taken back, or a text on which the LLM failed. It is private.
 
     Attributes:
         id: Its journal ID.
-        quote: Its words, after up to two sentences that lead up to it.
+        quote: Its words.
         source_file: The name of its file. None for a message.
         span: The position of the quote in that file.
         confidential: The person asked for secrecy, so an entry for it should be private.
         failed: Set if the LLM has failed on this `one` text, or on `many` for which it stands.
+        is_restated: It has a question of its own, which a confirmation of limits does not answer.
     """
 
     id: str
@@ -53,3 +56,17 @@ class UnreadSentence(Value):
     span: Span | None = None
     confidential: bool = False
     failed: Literal["one", "many"] | None = None
+    is_restated: bool = False
+
+
+class UnreadSource(Value):
+    """A source with text that was not understood. Its person is asked, once, to confirm their limits.
+
+    Attributes:
+        file: The name of its first such file. None for what they told their twin.
+        since: The journal version of its first such text.
+    """
+
+    id: str
+    file: str | None
+    since: int

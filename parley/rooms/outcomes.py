@@ -51,7 +51,7 @@ class PendingCheck(Value):
     `limit`: the winner may violate a hard limit of `person`. `import`: their text is still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Result.context`.
-    `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
+    `unchecked`: their twin could not judge all of a plan. `unread`: they have yet to confirm their limits.
     `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
     """
 
@@ -61,7 +61,7 @@ class PendingCheck(Value):
 
 QuestionKind = Literal[
     "rating", "opinion", "unknown", "position", "conflict", "seat", "supersession", "attendance",
-    "speaker", "replacement", "release", "unread",
+    "speaker", "replacement", "release", "limits", "unread",
 ]  # fmt: skip
 """A room's count asks the first three. `serving/api/questions.py` adds the others."""
 

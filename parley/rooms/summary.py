@@ -67,6 +67,7 @@ class Standing(Value):
         decision: The record's headline for the latest closing.
         voters: Who has rated an option in person, or accepted their twin's ballot. Never published.
         questions: The IDs of the result's unanswered questions.
+        unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
         unsent: By person, the stream version of a position that they may still send. Never published.
         best_attended: The times that the organiser is asked to accept.
         precedents: The decisions of which the organiser is asked whether this one replaces them.
@@ -92,6 +93,7 @@ class Standing(Value):
 
     voters: tuple[str, ...]
     questions: tuple[str, ...]
+    unconfirmed: tuple[str, ...] = ()
     unsent: dict[str, int]
     best_attended: tuple[Attendance, ...]
     precedents: tuple[DecisionWarning, ...]

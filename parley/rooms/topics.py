@@ -19,7 +19,7 @@ from parley.text.labels import (
     read_heading,
     read_label,
 )
-from parley.text.tables import load_tables
+from parley.text.tables import load_tables, normalise
 
 
 def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
@@ -38,6 +38,30 @@ def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
     if "food" in found and _may_be_restaurants(proposal):
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
+
+
+def may_have_topic(proposal: RoomQuestion) -> bool:
+    """Return whether a room may be about food or a place, which the tables can show but not rule out.
+
+    "Luigi's" may be a restaurant, and "bobotie" a dish. So a choice between names counts, unless the question says
+    that they are something else, as "Which logo?" does.
+    """
+    if find_topics(proposal):
+        return True
+    if proposal.has_fixed_topics or _asks_for_other_thing(proposal.question):
+        return False
+
+    for issue in proposal.issues:
+        has_names = any(not read_label(option.label).is_prose for option in _list_options(issue))
+        if has_names and not (isinstance(issue, PlanIssue) or _asks_for_other_thing(issue.name)):
+            return True
+    return False
+
+
+def _asks_for_other_thing(question: str) -> bool:
+    """Return whether a question asks for something that nobody eats or visits. What follows "for" is the occasion."""
+    asked, _, _ = read_heading(question).partition(" for ")
+    return not load_tables().other_subjects.isdisjoint(normalise(asked).split())
 
 
 def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]:

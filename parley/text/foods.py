@@ -270,16 +270,6 @@ def mentions_allergy(text: str) -> bool:
     return any({ALLERGIC, FOOD} <= {token.role for token in tokens} for tokens in readings)
 
 
-def mentions_food_limit(text: str) -> bool:
-    """Return whether a text names a diet, or a food with a word for an allergy or a refusal, in some language."""
-    plain = fold_text(text)
-    for code in detect_restriction_languages(plain):
-        roles = {token.role for token in load_lexicons()[code].tokenise(plain) if token.unambiguous}
-        if DIET in roles or (FOOD in roles and not roles.isdisjoint((ALLERGIC, REFUSE))):
-            return True
-    return False
-
-
 class _Translation(NamedTuple):
     """The English replacement for characters [start, end) of a folded text."""
 

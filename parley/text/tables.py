@@ -63,6 +63,7 @@ class Tables:
     Attributes:
         terms: The term for each normalised name.
         sections: The section in which each term first appears.
+        other_subjects: The normalised words by which a question asks for neither food nor a place.
         roles: The role of each normalised function word: a key of `[words]`, or the name of the diet that it labels.
     """
 
@@ -83,6 +84,7 @@ class Tables:
         for topic, row in _split_values(lists["topics"]).items():
             for word in row:
                 self.topics.setdefault(normalise(word), set()).add(topic)
+        self.other_subjects = frozenset(map(normalise, _split_values(lists["subjects"])["other"]))
 
         roles = _split_values(lists["words"]) | {name: diet.labels for name, diet in self.diets.items()}
         self.roles = {normalise(word): role for role, row in roles.items() for word in row}

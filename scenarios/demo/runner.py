@@ -69,6 +69,7 @@ class _StoryRun:
         self._create_project()
         self._teach_twins()
         self._ask_twins()
+        self._confirm_limits()
 
         room = self._follow(self._open_room())
         while self._answer_question(room.room_id):
@@ -132,6 +133,19 @@ class _StoryRun:
             self.narrator.print_row(person.name, person.ask, person.id)
             self.narrator.print_row(f"{person.name}'s twin", reply.answer, person.id)
             self.problems += check_answer(person, reply, is_offline=self.model is None)
+
+    def _confirm_limits(self) -> None:
+        """Have each person whose twin did not understand all their text confirm the limits that it knows."""
+        names = []
+        for person in self.story.people:
+            for question in self.client.list_questions(person.id):
+                if question.kind == "limits":
+                    self.client.answer_question(person.id, question=question.id, answer=question.answers[0])
+                    names.append(person.name)
+
+        if names:
+            asked = "A twin that did not understand everything asks whether it knows all of its person's limits."
+            self.narrator.print_line(f"\n{asked} Confirmed by {', '.join(names)}.", "dim")
 
     def _open_room(self) -> str:
         """Open the story's room, and return its ID.

@@ -110,7 +110,8 @@ class UploadReview(Schema):
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
-    unread: list[UnreadSentence] = Field(description="Enter those that state a limit, and then dismiss them.")
+    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
+    asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
     ended: list[ProfileEntryOut] = Field(description="Entries that would hold without this upload.")
@@ -160,6 +161,7 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
         unread=list(profile.unread),
+        asks_for_limits=bool(profile.unread_sources),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],

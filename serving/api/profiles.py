@@ -10,6 +10,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
+from actors.profile.unread_questions import ask_about_unread
 from actors.profile.value_summary import build_summary
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.profile_editor import ProfileEditor
@@ -116,9 +117,8 @@ class ProfileOut(Schema):
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
-    unread: list[UnreadSentence] = Field(
-        description="Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."
-    )
+    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
+    questions: list[Question] = Field(description="What the twin asks because of text that it did not understand.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
@@ -344,6 +344,7 @@ async def get_profile(
         style=dict(compute_style_metrics(style)),
         entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
         unread=list(stored.unread),
+        questions=ask_about_unread(stored),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],

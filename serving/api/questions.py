@@ -10,12 +10,11 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from textwrap import shorten
 from typing import get_args
 
+from actors.profile.unread_questions import CONFIRM, DISMISS
 from actors.profile_editor import ProfileEditor
-from actors.twin_memory import TwinMemory
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
 from parley.journal import select_events
-from parley.records import Evidence
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.api.decisions import confirm_supersession
@@ -41,11 +40,9 @@ log = logging.getLogger(__name__)
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
 _KEEP_BACK = "withdraw and keep its entries back"
-_DISMISS = "dismiss"
 _NOBODY = "none of them"
 _RECENT_UPLOADS = 10
 _UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
-_UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
 
 
 @route("GET /people/{uid}/questions", errors=[404], core=True)
@@ -58,7 +55,10 @@ async def list_questions(
     journal = services.adapters.journal
     if room:
         listed = await load_listed_room(journal, room)
-        return await _ask_in_rooms([listed], [listed.stream], uid, services, access)
+        questions = await _ask_in_rooms([listed], [listed.stream], uid, services, access)
+        if uid in listed.summary.unconfirmed:
+            questions += await services.twin(uid).call(ProfileEditor.list_questions)
+        return questions
 
     now = services.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
@@ -69,7 +69,7 @@ async def list_questions(
         return questions
     questions += await ask_about_releases(uid, services)
     questions += [question async for question in _ask_about_uploads(uid, services)]
-    return questions + await _ask_about_unread(uid, services)
+    return questions + await services.twin(uid).call(ProfileEditor.list_questions)
 
 
 @route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)
@@ -82,8 +82,11 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
     """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
+        case ["twin", "limits", version] if version.isdecimal():
+            _require_answer(body, (CONFIRM,))
+            await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))
         case ["twin", "unread", *id]:
-            _require_answer(body, (_DISMISS,))
+            _require_answer(body, (DISMISS,))
             await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
             await ask_to_reopen(services, access, room, uid)
@@ -220,29 +223,6 @@ async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Q
         if replacement.state == "asked":
             text = f"{replacement.description} Does it replace it?"
             yield ask("replacement", f"{replacement.newer}:{replacement.earlier}", replacement.name, text, *_YES_OR_NO)
-
-
-async def _ask_about_unread(person: str, services: Services) -> list[Question]:
-    """List a question for each passage that the person's twin could not read, which they can dismiss."""
-    profile = await services.twin(person).call(TwinMemory.profile, ())
-    questions = []
-    for unread in profile.unread:
-        quote = shorten(unread.quote, 600, placeholder="…")
-        others = ""
-        if unread.failed == "many":
-            others = " Dismissing it also covers further passages that could not be read."
-
-        question = Question(
-            id=f"{_TWIN}:unread:{unread.id}",
-            person=person,
-            kind="unread",
-            title=unread.source_file or "One of your messages",
-            text=f"{_UNREAD}{others}\n“{quote}”",
-            answers=(_DISMISS,),
-            evidence=(Evidence(id=unread.id, source="profile", quote=unread.quote, whose="own"),),
-        )
-        questions.append(question)
-    return questions
 
 
 async def _find_question(id: str, person: str, services: Services, access: Access) -> Question:

@@ -258,10 +258,13 @@ def _describe_release(release: models.SourceRelease | None) -> list[str]:
 
 
 def _describe_unread(review: models.UploadReview) -> list[str]:
-    """Return the review's notice, and the sentences that were not understood but may state a limit."""
+    """Return the review's notice, and what the person is asked about unread text."""
     lines = [review.notice] if review.notice else []
+    if review.asks_for_limits:
+        lines.append("Please confirm your allergies, diets and access needs in your inbox on the web page.")
+        lines.append("Until then, results about food or a place are provisional.")
     if review.unread:
-        lines.append("These sentences may state a limit. Enter or dismiss them on the web page, under Profile:")
+        lines.append("Your inbox asks about these sentences, which may state a limit:")
         lines += _truncate([f"“{shorten(sentence.quote, 600)}”" for sentence in review.unread])
     return lines
 

@@ -28,7 +28,7 @@ from memory.postgres import Connection
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
-from parley.events.imports import ChunkImported, ItemImported
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -37,6 +37,7 @@ from parley.events.twin import (
     DisclosureWithdrawn,
     Explained,
     Forgotten,
+    LimitsConfirmed,
     PreferenceStated,
     Recommended,
     ReleaseChanged,
@@ -46,6 +47,7 @@ from parley.events.twin import (
 )
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
+from parley.profile.sources import identify_source
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 from serving.portability.older_exports import convert_stored_event, find_text_state, rename_tags
@@ -86,6 +88,7 @@ class ExportImporter:
             self._archive = ZipFile(file)
             self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
             self._connections = {upload.transaction_id: upload.connection for upload in self.manifest.uploads}
+            self._sources = self._map_sources()
             self._check_size()
             self._map_ids()
             for events in batched(self._convert_events(), _BATCH_SIZE):
@@ -173,6 +176,11 @@ class ExportImporter:
             new, lambda connection: JournalRewrite(connection).run("mark_files_imported", **parameters)
         )
 
+    def _map_sources(self) -> dict[str, str]:
+        """Return the source ID that each upload has here, by its ID in the export."""
+        transactions = [upload.transaction_id for upload in self.manifest.uploads]
+        return {identify_source(id): identify_source(self._derive_transaction(id)) for id in transactions}
+
     def _derive_transaction(self, transaction: str) -> str:
         """Return the local ID that this import gives to one of the export's transactions."""
         return derive_id("import", self._transaction, transaction).hex
@@ -256,9 +264,11 @@ class ExportImporter:
                 return event.replace(projects=())
             case WordsPosted():
                 return event.replace(project=None, context=(), needs_extraction=is_waiting)
+            case LimitsConfirmed():
+                return event.replace(sources=[self._sources.get(source, source) for source in event.sources])
             case Corrected():
                 return event.replace(released_to=())
-            case PreferenceStated():  # Before 0.4.0, only its upload named its connection.
+            case PreferenceStated() | DocumentImported():  # Before 0.4.0, only its upload named its connection.
                 return event.replace(project=None, connection=self._connections.get(stored.transaction_id))
             case ProjectScoped():
                 return event.replace(project=None)

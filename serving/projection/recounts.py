@@ -11,26 +11,30 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
-from itertools import batched
+from itertools import batched, filterfalse
 
 from actors.directory import TwinHandle
 from actors.rating.conflicts import may_cause_conflict
 from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
 from negotiation.journal import build_submission_events
+from negotiation.lifecycle import list_unconfirmed
 from negotiation.outcomes.conflicts import ANY_TIME, add_margin
 from negotiation.state import RoomHistory
 from negotiation.turns import list_heard
 from parley.errors import ClosingConflict, RequestError, VoteError
 from parley.events.base import Event
-from parley.events.imports import AppointmentImported, CalendarCovered
+from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Corrected,
     Forgotten,
+    LimitsConfirmed,
+    MessageUnread,
     PreferenceStated,
     Retracted,
     TimeBooked,
@@ -45,10 +49,10 @@ from parley.ports import Clock
 from parley.profile.agenda import Span
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
+from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.auth.payers import build_room_cause
-from serving.room_index import ListedRoom, load_listed_rooms, read_config, read_listed_room
+from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_config, read_listed_room
 
 log = logging.getLogger(__name__)
 
@@ -66,6 +70,8 @@ _AFFECTS_ROOMS = (
     | Corrected
     | Forgotten
     | ConsentChanged
+    | MessageUnread
+    | LimitsConfirmed
     | UnreadDismissed
 )
 
@@ -218,6 +224,8 @@ class RecountScheduler:
         stream = learned[-1].stream
         if stream.startswith("room/"):
             await self.conflicts.follow_room(learned)
+            if any(map(_closes_unconfirmed, relevant)):  # A confirmation may just have missed the count.
+                await self._reopen_if_confirmed(stream)
             return
 
         origins = {_find_origin(event) for event in relevant}
@@ -228,6 +236,27 @@ class RecountScheduler:
                 if room != informed:
                     await self._review(room, person, learned[-1])
             await self.conflicts.follow_twin(person, relevant, informed)
+
+        if any(isinstance(event, LimitsConfirmed | UnreadDismissed) for event in relevant):
+            current = await query_rooms(self.journal, "current_rooms", person=person, now=self.clock.now(), limit=None)
+            for listed in reversed(current):
+                if listed.summary.provisional:
+                    await self._reopen_if_confirmed(listed.stream)
+
+    async def _reopen_if_confirmed(self, room: str) -> None:
+        """Have a closed room count again if somebody whose unread text made it provisional has answered since.
+
+        The reopening names nobody, because members do not learn whose doubt it was.
+        """
+        history = await self._load_room(room)
+        for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
+            profile = await self.twin(person).call(TwinMemory.profile, ())
+            if not profile.has_unread:
+                key = f"confirmed:{history.current.number}"
+                events = build_submission_events(history, Reopened(), key, self.clock)
+                with suppress(ClosingConflict):  # that closing comes here too
+                    await self.journal.append(events, new_transaction())
+                return
 
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -285,6 +314,13 @@ class RecountScheduler:
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
 
 
+def _closes_unconfirmed(event: Event) -> bool:
+    """Return whether an event closes a room with a result that somebody's unread text makes provisional."""
+    if not (isinstance(event, ResultReached) and event.closed_by):
+        return False
+    return any(check.kind == "unread" for check in event.result.pending)
+
+
 def has_changed(before: Ballot, now: Ballot) -> bool:
     """Return whether the ballot that a twin would cast `now` calls for a recount of a room that has `before`.
 
@@ -334,6 +370,8 @@ def may_affect_rooms(event: Event) -> bool:
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
+        case DocumentImported():
+            return not (event.deferred or event.is_understood)
         case Retracted() | ValueStated() | ValueRejected():
             return True
         case ResultReached() | Submitted(submission=Joined() | Left() | Removed()):

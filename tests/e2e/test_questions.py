@@ -69,7 +69,26 @@ def test_an_import_asks_who_you_are_what_it_replaces_and_what_it_could_not_read(
     client.upload(person, {"notes.md": "I love ramen."})
     answer(client, person, "replacement", "yes")
     client.ask(person, "The EpiPen comes out whenever my allergy meets those little seeds.")
-    answer(client, person, "unread", "dismiss")
+    answer(client, person, "limits", "that is all")
+
+
+def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(client: ApiClient) -> None:
+    likes = {"likes.md": "I love pizza. I hate sushi."}
+    files = {
+        "ana": likes | {"diary.md": "Prawns put me in hospital."},
+        "ben": likes | {"results.csv": "item,reaction\nprawns,severe\nrice,none\n"},
+        "cy": likes,
+    }
+    ana, ben, cy = client.create_group("confirming", files)
+    room = client.decide("confirming", "Dinner: pizza or sushi?", [ana, ben, cy])["room_id"]
+    assert client.api.get_room(room).result.provisional
+    assert [question.kind for question in client.api.list_questions(ana, room=room)] == ["limits"]
+    assert list_kinds(client, cy) == []
+
+    answer(client, ana, "limits", "that is all")
+    answer(client, ben, "limits", "that is all")
+    wait_for(lambda: not client.api.wait_for_result(room).result.provisional, "the result is firm")
+    assert client.api.get_room(room).status == "closed"
 
 
 def test_the_organiser_says_whether_a_decision_replaces_another(client: ApiClient) -> None:

@@ -40,9 +40,12 @@ _PAGES = (
     PageLink(label="Your inbox", fragment="#/inbox"),
 )
 _NOT_DECIDED = "I found nothing on that in the decision log."
+_MAY_LACK_LIMITS = "I did not understand all that you wrote, so a limit may be missing."
 _WAITING_FORMS = ("what is waiting", "what is waiting for me")
 _LIMIT_FORMS = ("portrait", "allergies", "food_limits", "limits", "food")  # which an unread sentence might answer
 _MAX_QUESTION_CHARS = 500
+_MAX_OPTION_WORDS = 3
+_CLAUSE_MARKS = (", ", ": ", "; ", "? ", " - ", "(", "\u2013", "\u2014")
 
 
 class OfflineAnswerGenerator:
@@ -94,17 +97,16 @@ class OfflineAnswerGenerator:
 
         reply = await _rank_options(asked or message, request) or await self._look_up(question, request)
         if reply:
+            reply = reply.replace(may_state_more=not _is_plain(asked or message))
             is_statement = is_statement and bool(asked)
         elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded):
             return Reply(kind="recorded", is_statement=is_statement)
         else:
-            reply = await self._search(question, request)
+            found = await self._search(question, request)
+            reply = found.replace(may_state_more=True)
 
-        if request.profile.unread and (reply.kind == "unknown" or has_form(question, *_LIMIT_FORMS)):
-            note = f"Sentences that may state a limit, but that I could not read: {len(request.profile.unread)}."
-            reply = reply.replace(
-                text=f"{reply.text}\n{note} Check them in your profile.", links=(*reply.links, PROFILE_LINK)
-            )
+        if request.profile.has_unread and has_form(question, *_LIMIT_FORMS):
+            reply = reply.replace(text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
         return reply.replace(is_statement=is_statement)
 
     async def _search(self, question: str, request: AnswerRequest) -> Reply:
@@ -129,6 +131,12 @@ class OfflineAnswerGenerator:
             return reply
         text = apply_style(reply.text, reply.evidence, request.profile, request.style, opening=not request.history)
         return reply.replace(text=text)
+
+
+def _is_plain(question: str) -> bool:
+    """Return whether a question has no room for a remark, unlike "Since nuts make me ill, Thai or pizza?"."""
+    has_clauses = any(mark in question.rstrip("?!") for mark in _CLAUSE_MARKS)
+    return not has_clauses and all(len(option.split()) <= _MAX_OPTION_WORDS for option in find_options(question))
 
 
 async def _rank_options(question: str, request: AnswerRequest) -> Reply | None:

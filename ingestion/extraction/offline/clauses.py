@@ -272,14 +272,6 @@ def has_preposition(text: str) -> bool:
     return not PREPOSITIONS.isdisjoint(split_words(text))
 
 
-def is_fragment(text: str) -> bool:
-    """Check whether a text has no subject pronoun and no auxiliary verb, like an answer on a form."""
-    return not any(
-        token.word in (AUXILIARIES - {"may", "am"}) | {"i", "we", "you", "he", "she", "it", "they", "?"}
-        for token in tokenize(text)
-    )
-
-
 @lru_cache(maxsize=20_000)
 def _expand_contraction(word: str) -> Sequence[str]:
     """Return the words that a contraction such as "can't" stands for, or else the word itself."""

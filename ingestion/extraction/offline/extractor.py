@@ -1,7 +1,7 @@
 """The offline implementation of `PreferenceExtractor`.
 
 It reads plain statements in English, and allergies and diets in other languages too. Nothing is concluded from any
-other sentence that mentions an allergy, a diet or access: its author is shown it, and enters what is a limit.
+other sentence: it is reported as unread, and its author is asked to confirm their limits.
 """
 
 import asyncio
@@ -21,9 +21,10 @@ from ingestion.extraction.offline.languages import read_other_languages
 from ingestion.extraction.offline.pasted import find_unclear_start
 from ingestion.extraction.offline.segments import LayoutSegment, read_field, split_segments
 from ingestion.extraction.offline.sentences import read_sentence, read_stated_allergies
-from ingestion.extraction.offline.unread import UnreadFinder
+from ingestion.extraction.offline.unread import find_unread
 from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading
 from ingestion.extraction.privacy import PrivacyFilter
+from ingestion.extraction.spans import CharSpan
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.food import Allergy, Diet
@@ -39,7 +40,7 @@ _OTHER_DAYS = (timedelta(weeks=-5), timedelta(weeks=5))
 
 
 class OfflineExtractor:
-    """Extracts plain statements with tables, and marks the other sentences that may state a limit as `Unread`."""
+    """Extracts plain statements with tables, and reports all other sentences as unread."""
 
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
@@ -100,29 +101,36 @@ def _extract(
 ) -> Extraction:
     """Apply `read` to every segment of the texts, and return the statements with their privacy and byte offsets."""
     extracted: list[ExtractedStatement] = []
+    unread: dict[int, list[CharSpan]] = {}
     cautions: set[Caution] = set()
     for index, source in enumerate(texts):
         unclear_start = find_unclear_start(source, author)
         privacy = PrivacyFilter(source.text)
         offsets = ByteOffsets(source.text)
-        for start, end, statement in _read_text(source, author, read, cautions):
+        is_whole: dict[CharSpan, bool] = {}
+        for start, end, statement in _read_text(source, author, read, cautions, is_whole):
             if start >= unclear_start:
                 cautions.add("unclear_author")
                 continue
             marked = privacy.apply(statement, start, end)
             extracted.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
-    return Extraction(statements=link_endings(extracted, texts, known), cautions=frozenset(cautions))
+
+        understood = [(start, end) for start, end in is_whole if is_whole[start, end] and start < unclear_start]
+        if sentences := list(find_unread(source.text, understood)):
+            unread[index] = sentences
+    return Extraction(statements=link_endings(extracted, texts, known), unread=unread, cautions=frozenset(cautions))
 
 
 def _read_text(
-    source: SourceText, author: Author, read: _SegmentReader, cautions: set[Caution]
+    source: SourceText, author: Author, read: _SegmentReader, cautions: set[Caution], is_whole: dict[CharSpan, bool]
 ) -> Iterator[tuple[int, int, Statement]]:
-    """Yield (start, end, statement), in characters, for what `read` finds and for unread sentences about limits.
+    """Yield (start, end, statement), in characters, for what `read` finds.
 
-    `cautions` gets `unknown_date` if an undated text has a relative date.
+    Args:
+        cautions: Gets `unknown_date` if an undated text has a relative date.
+        is_whole: Gets whether each segment was wholly understood. The cells of a row share one span.
     """
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
-    unread = UnreadFinder(source)
     subject = SubjectTracker(source, author)
     for segment in split_segments(source, author):
         restated = subject.restate(segment)
@@ -155,9 +163,8 @@ def _read_text(
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, statement
 
-        if passage := unread.check(segment, reading):
-            start, value = passage
-            yield start, segment.end, state(value=value, quote=source.text[start : segment.end])
+        span = segment.start, segment.end
+        is_whole[span] = reading.is_whole and is_whole.get(span, True)
 
 
 def _list_replaced(finding: Finding) -> tuple[str, ...]:

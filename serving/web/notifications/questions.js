@@ -15,6 +15,7 @@ import { renderWithdrawal } from "../room/withdrawal.js";
 function writeHeading({ kind, answers }) {
   if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
   if (kind === "release") return WHERE;
+  if (kind === "limits") return "Are these all your limits?";
   return kind === "rating" ? "What works for you?" : "Question for you";
 }
 
@@ -39,15 +40,16 @@ export function renderQuestion(question, onAnswered, room) {
     if (kind === "release") return renderReleaseQuestion(question, finish);
     return kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room);
   };
-  const href = question.room ? path`#/rooms/${question.room}` : kind === "unread" ? "#/profile" : "#/profile/sources";
+  const href = question.room ? path`#/rooms/${question.room}` : "#/profile/sources";
   const element = h(
     ".card.stack.question",
     { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
-    !room && kind !== "release" && h("a", { href }, title),
+    !room && !["release", "limits"].includes(kind) && h("a", { href }, title),
     renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
-    kind === "unknown" &&
+    kind === "limits" && room && h("small", "Only you see this."),
+    ["unknown", "limits"].includes(kind) &&
       room?.status === "closed" &&
       h("small", "Your answer reopens the room, and may change the result."),
   );
@@ -65,11 +67,16 @@ function renderAnswers(question, send, room) {
   const option = findOption(room, question);
   const text = option ? withLocalTimes(question.text, [option], room) : question.text;
   const field = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
+  const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
+  const addLimit = ["limits", "unread"].includes(question.kind) && h("a.button", { href: limitsForm }, "Add a limit");
   return [
     text.split("\n").map((line) => h("p", line)),
     option?.text && h("p", `It reads: “${option.text}”`),
     question.answers.length
-      ? actions(question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))))
+      ? actions(
+          question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))),
+          addLimit,
+        )
       : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), field),
   ];
 }

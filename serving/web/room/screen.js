@@ -147,12 +147,12 @@ function createPrivateParts(unfoldBallot) {
   const draw = (state, asked) => {
     /** @param {Api.Question} question */
     const render = (question) => renderQuestion(question, announceChange, state);
-    const [others, conflicts] = ["unknown", "conflict"].map((shown) => asked.filter(({ kind }) => kind === shown));
+    const others = asked.filter(({ kind }) => ["unknown", "limits", "unread"].includes(kind));
+    const conflicts = asked.filter(({ kind }) => kind === "conflict");
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
-    const hasUnread = state.result?.pending.some(({ kind, person }) => kind === "unread" && person === state.me.uid);
-    redraw(parts.questions, [others, state.status, hasUnread], () => [others.map(render), hasUnread && renderUnread()]);
+    redraw(parts.questions, [others, state.status], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
     if (conflicts.length && state.status === "open") unfoldBallot();
   };
@@ -168,11 +168,6 @@ function createPrivateParts(unfoldBallot) {
     if (state === current) draw(state, asked);
   };
   return { ...parts, update };
-}
-
-function renderUnread() {
-  const text = "Your twin could not read some of your sentences, which may state a limit. Only you see this.";
-  return h(".card.notice.spread", h("p", text), h("a.button", { href: "#/profile" }, "Check them"));
 }
 
 /** @param {Room} state */

@@ -25,9 +25,8 @@ export async function loadValueSchemas() {
 /**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
  * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
- * @param {Api.UnreadSentence} [sentence] What the new entry stands for. It is shown, and a secret stays one.
  */
-export async function editEntry(me, entry, onSaved, sentence) {
+export async function editEntry(me, entry, onSaved) {
   const schemas = await loadValueSchemas();
   const fields = h(".stack");
   const places = new Map([["", "Everywhere"]]);
@@ -37,7 +36,7 @@ export async function editEntry(me, entry, onSaved, sentence) {
   const occasion = input("", { value: entry?.occasion, maxlength: 200 });
   const reason = input("", { value: entry?.reason, maxlength: 2000 });
   const audience = select("", [["", "As usual"], ...AUDIENCES], {
-    chosen: entry?.audience ?? (sentence?.confidential ? "self" : ""),
+    chosen: entry?.audience ?? "",
   });
   const wording = input("", { maxlength: 1000, oninput: () => (audience.required = Boolean(wording.value.trim())) });
   const hasReason = () => ["preference", "opinion"].includes(types.value);
@@ -79,7 +78,6 @@ export async function editEntry(me, entry, onSaved, sentence) {
   openFormDialog(
     entry ? "Edit entry" : "Add an entry",
     save,
-    sentence && h("q", sentence.quote),
     field("Type", types),
     fields,
     field("Where", project),

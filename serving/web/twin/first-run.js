@@ -1,6 +1,6 @@
 // The first-run form: hard limits as typed entries, so that nothing has to be read from text.
 
-import { fieldProblem, path, post } from "../lib/api.js";
+import { fieldProblem, get, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, field, form, input, quietButton, select, toast } from "../lib/widgets.js";
 import { capitalise, pluralise, splitItems } from "../lib/format.js";
@@ -32,11 +32,14 @@ const DAY_PARTS = {
 };
 
 /**
- * With the `id` of a room, the form returns to that room.
+ * With the `id` of a room, the form returns to that room. Saving answers the twin's question whether it knows all limits.
  * @param {ViewContext} context
  */
 export async function firstRunView({ me, id }) {
-  const schemas = await loadValueSchemas();
+  const [schemas, profile] = await Promise.all([loadValueSchemas(), get("/twin/{uid}/profile", { uid: me.uid })]);
+  const asked = profile.questions.find(({ kind }) => kind === "limits");
+  const confirm = () =>
+    asked && post("/people/{uid}/answers", { uid: me.uid, body: { question: asked.id, answer: asked.answers[0] } });
   const diets = listChoices(schemas.diet.properties.name).filter(([name]) => name);
   const next = id ? path`#/rooms/${id}` : "#/profile";
   const absences = h(".stack", absence());
@@ -44,10 +47,12 @@ export async function firstRunView({ me, id }) {
   const save = async (data) => {
     const entries = readValues(data).map((value) => ({ value }));
     if (!entries.length) {
-      toast("Nothing was recorded.");
+      await confirm();
+      toast(asked ? "Your limits are confirmed." : "Nothing was recorded.");
       return navigate(next);
     }
     const { conflicts } = await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries } });
+    await confirm();
     toast(`Recorded ${pluralise(entries.length, "limit")}.`);
     showConflicts(conflicts, () => navigate(next));
   };
@@ -58,6 +63,7 @@ export async function firstRunView({ me, id }) {
       "p.lead",
       "Your twin rules out options that break these limits, and asks you when it cannot tell. Everything here is optional.",
     ),
+    asked && renderKnown(asked),
     h(
       ".card",
       form(
@@ -93,6 +99,18 @@ export async function firstRunView({ me, id }) {
         ),
       ),
     ),
+  );
+}
+
+/** @param {Api.Question} question Its last line asks for an answer, which the form gives. */
+function renderKnown({ text }) {
+  const lines = [
+    ...text.split("\n").slice(0, -1),
+    "Add any that are missing. By saving, you confirm that this is all.",
+  ];
+  return h(
+    ".card.notice.stack",
+    lines.map((line) => h("p", line)),
   );
 }
 

@@ -29,11 +29,8 @@ export function renderReview(me, review, projects, reload) {
     .map((replacement) => renderReplacement(me, replacement, reload));
   return [
     renderPart("Please answer", questions, 2),
-    review.unread.length > 0 &&
-      h(
-        "p.asked",
-        "This may state limits that your twin could not read. It asks you about them at the top of this page.",
-      ),
+    (review.asks_for_limits || review.unread.length > 0) &&
+      h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), 10),
     review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),

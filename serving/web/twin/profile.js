@@ -28,7 +28,7 @@ export async function profileView({ me, id, signal }) {
     const { documents, busy_times } = profile.stats;
     const isEmpty = !(
       profile.entries.length +
-      profile.unread.length +
+      profile.questions.length +
       profile.summary.account.length +
       documents +
       busy_times
@@ -37,7 +37,7 @@ export async function profileView({ me, id, signal }) {
     sources.element.hidden = !start.hidden;
     for (const part of [known, reports]) part.hidden = isEmpty;
     redraw(start, start.hidden, () => !start.hidden && renderStart(me, server));
-    redraw(summary, [profile.summary, profile.entries, profile.unread], () => renderSummary(me, profile, reload));
+    redraw(summary, [profile.summary, profile.entries, profile.questions], () => renderSummary(me, profile, reload));
     redraw(accuracy, profile, () => renderAccuracy(profile));
     sharing.show(profile);
     entries.show(profile);

@@ -1,15 +1,14 @@
 // The person's limits and a short account of them, which they confirm or correct.
 
-import { patch, post } from "../lib/api.js";
+import { patch } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
-import { actions, button, field, fold, openFormDialog, quietButton, tag } from "../lib/widgets.js";
-import { showConflicts } from "../notifications/questions.js";
+import { actions, button, field, openFormDialog, quietButton, tag } from "../lib/widgets.js";
+import { renderQuestion, showConflicts } from "../notifications/questions.js";
 import { correctEntries, renderEntry, renderLine } from "./entries.js";
-import { editEntry } from "./entry-editor.js";
-import { renderQuote, renderQuotes } from "./evidence.js";
+import { renderQuotes } from "./evidence.js";
 
 /** @param {Session} me @param {Api.ProfileOut} profile @param {Action} reload */
-export function renderSummary(me, { summary, entries, unread }, reload) {
+export function renderSummary(me, { summary, entries, questions }, reload) {
   const { limits, account, unconfirmed } = summary;
   /** @param {string} id */
   const find = (id) => entries.find((entry) => entry.id === id);
@@ -42,7 +41,7 @@ export function renderSummary(me, { summary, entries, unread }, reload) {
           limits.map((id) => renderEntry(me, find(id), reload, markNew(!unconfirmed.includes(id)))),
         )
       : h("small", "None yet. Your twin rules out only what is listed here or taken in your calendar."),
-    unread.length > 0 && renderUnread(me, unread, reload),
+    questions.map((question) => renderQuestion(question, reload)),
     h(
       ".spread",
       h("h2", "About you"),
@@ -87,39 +86,5 @@ function editSentence(me, sentence, reload) {
     field("In your words", text, "Only your twin reads this, and it needs an LLM to act on it. It is not a limit."),
     sentence?.evidence.length > 0 && [h("small", "Your twin wrote it from:"), renderQuotes(me, sentence.evidence)],
     actions(h("button.primary", "Save"), sentence && h("button", { name: "delete" }, "Delete")),
-  );
-}
-
-/**
- * The sentences that may state a limit, but that the twin did not understand. The next moves up as one is settled.
- * @param {Session} me @param {Api.UnreadSentence[]} sentences @param {Action} reload
- */
-function renderUnread(me, sentences, reload) {
-  /** @param {Api.UnreadSentence[]} settled */
-  const dismiss = async (settled) => {
-    for (const { id } of settled)
-      await post("/people/{uid}/answers", { uid: me.uid, body: { question: `twin:unread:${id}`, answer: "dismiss" } });
-    return reload();
-  };
-  /** @param {Api.UnreadSentence} sentence */
-  const renderRow = (sentence) =>
-    h(
-      ".stack.entry",
-      renderQuote(me, { ...sentence, source: "chat", whose: "own" }),
-      sentence.failed === "many" && h("small", "This stands for further passages that the LLM could not read."),
-      actions(
-        button("Yes, enter it", () => editEntry(me, null, () => dismiss([sentence]), sentence)),
-        button("No", () => dismiss([sentence])),
-      ),
-    );
-  const rows = sentences.map(renderRow);
-  if (rows.length > 1) rows.at(-1).append(actions(quietButton(`No to all ${rows.length}`, () => dismiss(sentences))));
-  const affected = sentences.some((sentence) => sentence.failed) ? "results" : "results about food or a place";
-  return h(
-    ".asked.stack.entry",
-    { role: "group", "aria-label": "Is this a limit?" },
-    h("h3", "Is this a limit?"),
-    h("small", `Your twin could not tell. Tap the quote to read more. Until you answer, ${affected} are provisional.`),
-    fold(rows, 1),
   );
 }

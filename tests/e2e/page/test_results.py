@@ -39,7 +39,7 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     expect(tab.decision).to_contain_text("sushi")
 
 
-def test_an_unread_sentence_is_linked_from_a_room_and_settled(
+def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     notes = {"notes.md": "I love bowling.\n\nMust get the EpiPen renewed.\n\nThe stairs were painted."}
@@ -47,22 +47,21 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
     room = client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
     [upload] = client.api.get_ingestion_status(ulla, limit=1).uploads
     review = client.api.get_upload(upload.upload_id, review=True).review
-    assert len(review.unread) == 2
+    assert review.asks_for_limits
     assert "only searched" in review.notice
 
     tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
-    tab.page.get_by_role("link", name="Check them").click()
-    listed = tab.page.get_by_role("group", name="Is this a limit?")
-    expect(listed.locator(".quotation")).to_have_count(2)
+    asked = tab.page.get_by_role("group", name="Are these all your limits?")
+    expect(asked).to_contain_text("notes.md")
+    expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
     tab.check_layout("unread")
-    listed.get_by_text("1 more").click()
-    listed.locator(".entry", has_text="The stairs were painted.").get_by_role("button", name="No", exact=True).click()
-    expect(listed.locator(".quotation")).to_have_count(1)
-    tab.press("Yes, enter it")
-    tab.page.get_by_label("Allergic to").fill("prawns")
+
+    asked.get_by_role("link", name="Add a limit").click()
+    tab.page.get_by_label("Other allergies").fill("prawns")
+    tab.check_layout("unread-form", height=1100)
     tab.press("Save")
-    expect(listed).to_have_count(0)
-    expect(tab.entry("Allergic to prawn")).to_be_visible()
+    expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
+    expect(asked).to_have_count(0)
 
 
 def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -44,7 +44,7 @@ def test_the_page_stays_short_after_four_files(server: RunningServer, client: Ap
     tab.expect_text("Your limits")
     tab.check_layout("twin-sources")
     tab.follow("My twin")
-    tab.expect_text("Is this a limit?")
+    tab.expect_text("Are these all your limits?")
     tab.check_layout("twin")
     assert measure_height(tab) <= MAX_HEIGHT
 

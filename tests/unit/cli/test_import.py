@@ -38,7 +38,7 @@ class FakeServer:
         if path.startswith("/uploads/"):
             parts = ("authorship", "learned", "totals", "ended", "replacements", "failed", "unread")
             review = {"upload_id": path.split("/")[2], "person": "ana", "done": True, "skipped": self.skipped}
-            review |= {"notice": "", "release": None} | {part: [] for part in parts}
+            review |= {"notice": "", "release": None, "asks_for_limits": False} | {part: [] for part in parts}
             status = self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
             return status | {"review": review if request.url.params.get("review") else None}
         return {

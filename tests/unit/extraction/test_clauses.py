@@ -29,7 +29,7 @@ SHORT_FORMS = {
 def read(text: str, *, is_description: bool) -> list[str]:
     source = SourceText(text=text, written_at=NOW, is_description=is_description)
     statements = [found.statement for found in OfflineExtractor().extract_sync([source], ANA).statements]
-    return [statement.describe() for statement in statements if not (statement.is_unread or statement.is_ending)]
+    return [statement.describe() for statement in statements if not statement.is_ending]
 
 
 @pytest.mark.parametrize("is_description", [False, True])

@@ -7,7 +7,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ingestion.events.items import add_origin
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
@@ -35,15 +34,12 @@ def extract(*texts: str, question: str = "") -> list[Statement]:
 
 
 def extract_values(text: str, question: str = "") -> list[ProfileValue]:
-    return [
-        statement.value
-        for statement in extract(text, question=question)
-        if not (statement.is_ending or statement.is_unread)
-    ]
+    return [statement.value for statement in extract(text, question=question) if not statement.is_ending]
 
 
 def list_unread(text: str) -> list[str]:
-    return [statement.quote for statement in extract(text) if statement.is_unread]
+    extraction = OfflineExtractor().extract_sync([SourceText(text=text, written_at=NOW)], ANA)
+    return [text[start:end] for start, end in extraction.unread.get(0, ())]
 
 
 def away(first: int, last: int) -> Availability:
@@ -135,7 +131,7 @@ def test_plain_statements_and_forms_are_typed(text: str, expected: list[ProfileV
     ],
 )
 def test_look_alikes_state_nothing(text: str) -> None:
-    assert all(statement.is_unread for statement in extract(text))
+    assert extract(text) == []
 
 
 @pytest.mark.parametrize(
@@ -185,7 +181,8 @@ def test_reply_does_not_borrow_from_its_question(question: str, reply: str) -> N
     ],
 )
 def test_limit_that_is_not_understood_is_listed_and_gives_no_entry(text: str) -> None:
-    assert (list_unread(text), extract_values(text)) == ([text], [])
+    assert " ".join(list_unread(text)) == text
+    assert extract_values(text) == []
 
 
 @pytest.mark.parametrize(
@@ -193,11 +190,7 @@ def test_limit_that_is_not_understood_is_listed_and_gives_no_entry(text: str) ->
     [
         "I'm allergic to nuts.",
         "I'm not allergic to nuts.",
-        "I have no allergies.",
-        "Allergies: none",
-        "What am I allergic to?",
-        "Is Dev still vegetarian? I should ask him.",
-        "> I carry an EpiPen.",
+        "Allergies:\n- nuts\n- eggs",
         "I love vegan food.",
     ],
 )
@@ -205,18 +198,9 @@ def test_nothing_is_left_to_check(text: str) -> None:
     assert list_unread(text) == []
 
 
-def test_unread_sentence_is_quoted_with_those_that_lead_up_to_it() -> None:
-    passage = "Prawns again at work. Last time I ate one I ended up in hospital. Must get the EpiPen renewed."
-    assert list_unread(f"Rain.\n\nA long day. {passage} Early night.") == [passage]
-    assert list_unread("Rain.\n\nMust get the EpiPen renewed.") == ["Must get the EpiPen renewed."]
-
-
-def test_of_tweets_only_an_own_allergy_is_listed() -> None:
-    texts = ["My nut allergy struck again.", "We all have a blind spot.", "New vegan place!", "A study of allergies"]
-    tweets = [add_origin(SourceText(text=text, written_at=NOW), "twitter", "") for text in texts]
-    assert [
-        statement.statement.quote for statement in OfflineExtractor().extract_sync(tweets, ANA).statements
-    ] == texts[:1]
+@pytest.mark.parametrize("text", ["Prawns put me in hospital.", "kiwi", "🥜🚫", "Ben: she needs a ramp", "Ramps only:"])
+def test_whatever_is_not_understood_is_unread(text: str) -> None:
+    assert list_unread(f"I love jazz.\n\n{text}") == [text]
 
 
 def test_limit_in_the_reason_for_a_taste_is_listed() -> None:

@@ -221,7 +221,7 @@ async def test_a_remote_call_has_its_own_callers_deadline() -> None:
     assert await limited.run(Target()) == 0
 
 
-async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional(scene: Scene) -> None:
+async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits_are_confirmed(scene: Scene) -> None:
     world = scene.world
     scene.error = LlmRefusal("refused")
     scene.fails_on = "Fridays"
@@ -231,8 +231,12 @@ async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional
     scene.twins["ana"] = await world.twin("ana")
     scene.error = None
     await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
-    room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
-    assert [pending.kind for pending in (await scene.read(room, "ana")).result.pending] == ["unread"]
+    room = await scene.decide("sushi", "maki")
+    assert "unread" in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
+
+    await scene.twins["ana"].editor.confirm_limits()
+    room = await scene.decide("sushi", "maki")
+    assert "unread" not in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
 
 
 async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:

@@ -1,170 +1,197 @@
-"""Sentences that may state a limit but were not understood: their list, and what rooms make of them."""
+"""Text that was not understood: the one question that it brings, and what rooms make of it."""
+
+from hashlib import sha256
 
 import pytest
 
+from actors.chat.confirmation import NOTHING_READ, REST_NOT_RECORDED
 from actors.profile.fold import ProfileFold
-from actors.profile.rereading import merge_readings
-from parley.identity import twin_address
+from parley.cost import Cost
+from parley.events.imports import DocumentImported, FilesLinked
+from parley.events.twin import ExtractionFinished, PreferenceStated, TwinEvent, WordsPosted
+from parley.identity import new_transaction, twin_address
+from parley.journal import NewEvent
+from parley.profile.entries import Statement
+from parley.profile.unread import Unread
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed
-from tests.unit.actors.chat.support import send, state
+from tests.unit.actors.chat.support import send
+from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
-SENTENCE = "Must get the zqxpen, my EpiPen, renewed."
-DIARY = f"I love pizza.\n\nPrawns again at work. {SENTENCE}"
+SENTENCE = "Zqxprawns put me in hospital."
 
 
-async def list_unread(group: Group, person: str = "ana") -> list[str]:
-    return [unread.quote for unread in (await group.twins[person].memory.profile()).unread]
+@pytest.fixture
+async def group() -> Group:
+    return await Group.create(ana="I love pizza. I'm allergic to kiwi.", ben="I love pizza.", cy="I love pizza.")
 
 
-async def dismiss_all(group: Group) -> None:
-    twin = group.twins["ana"]
-    await twin.editor.dismiss_unread([unread.id for unread in (await twin.memory.profile()).unread])
+async def append(group: Group, event: TwinEvent) -> str:
+    transaction = new_transaction()
+    new = NewEvent(stream=twin_address("ana"), key=transaction, occurred_at=group.world.clock.now(), event=event)
+    await group.world.journal.append([new], transaction)
+    return str(new.id)
 
 
-async def test_a_sentence_is_listed_once_and_is_no_entry() -> None:
-    group = await Group.create(ana=DIARY)
-    await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
-    assert await list_unread(group) == [f"Prawns again at work. {SENTENCE}"]
-    assert {entry.quote for entry in (await group.twins["ana"].memory.profile()).entries} == {"I love pizza."}
+async def import_unread(group: Group, name: str, connection: str | None = None) -> str:
+    """Journal a file that is not marked as understood, as all of 0.3.0 are, and return its hash."""
+    file = sha256(name.encode()).hexdigest()
+    imported = DocumentImported(sha256=file, name=name, media_type="text/plain", size=1, is_dated=False)
+    await append(group, imported.replace(connection=connection))
+    return file
 
 
-async def test_a_dismissal_covers_a_later_copy_of_the_file() -> None:
-    group = await Group.create(ana=DIARY)
-    await dismiss_all(group)
-    await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
-    assert await list_unread(group) == []
+async def list_kinds(group: Group) -> list[str]:
+    twin = await group.world.twin("ana")
+    return [question.kind for question in await twin.editor.list_questions()]
 
 
-async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_whom() -> None:
-    group = await Group.create(ana=DIARY, ben="I love pizza.", cy="I love pizza.")
-    for person in group.twins:
-        await group.allow_everything(person)
+async def confirm(group: Group, up_to: int | None = None) -> None:
+    group.twins["ana"] = await group.world.twin("ana")
+    await group.twins["ana"].editor.confirm_limits(up_to)
+
+
+async def test_all_sources_share_one_question_that_lists_the_known_limits(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    await send(group.world, SENTENCE)
+
+    [question] = await (await group.world.twin("ana")).editor.list_questions()
+    assert "in notes.md, your messages." in question.text
+    assert "knows: Allergic to kiwi." in question.text
+
+
+async def test_only_a_new_source_asks_again(group: Group) -> None:
+    first = await import_unread(group, "notes.md")
+    await import_unread(group, "monday.html", "website/blog")
+    await send(group.world, SENTENCE)
+    await confirm(group)
+
+    await import_unread(group, "tuesday.html", "website/blog")
+    await send(group.world, "It rained all day.")
+    await append(group, FilesLinked(sha256=await import_unread(group, "notes-2.md"), earlier=first, replaces=True))
+    assert await list_kinds(group) == []
+
+    await import_unread(group, "chat.txt")
+    assert await list_kinds(group) == ["limits"]
+
+
+async def test_an_answer_does_not_cover_a_source_that_came_after_its_question(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    [asked] = await group.twins["ana"].editor.list_questions()
+    await import_unread(group, "chat.txt")
+    await confirm(group, int(asked.id.rpartition(":")[2]))
+
+    [question] = await group.twins["ana"].editor.list_questions()
+    assert "everything in chat.txt." in question.text
+
+
+@pytest.mark.parametrize(("is_restated", "left"), [(True, ["unread"]), (False, [])])
+async def test_only_a_restated_limit_outlasts_a_confirmation(group: Group, is_restated: bool, left: list[str]) -> None:
+    now = group.world.clock.now()
+    value = Unread(fingerprint="f", is_restated=is_restated)
+    statement = Statement(value=value, quote=SENTENCE, origin="offline", stated_at=now, valid_from=now)
+    await append(group, PreferenceStated(statement=statement))
+    await send(group.world, "It rained all day.")
+    await confirm(group)
+
+    assert await list_kinds(group) == left
+    assert (await group.twins["ana"].memory.profile()).has_unread == is_restated
+
+
+@pytest.mark.parametrize(("calls", "kinds"), [(0, ["limits"]), (1, [])])
+async def test_a_message_that_an_earlier_release_read_offline_asks(group: Group, calls: int, kinds: list[str]) -> None:
+    post = await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
+    await append(group, ExtractionFinished(source=post, statements=0, cost=Cost(calls=calls)))
+    assert await list_kinds(group) == kinds
+
+
+@pytest.mark.parametrize(("text", "kinds"), [(SENTENCE, ["limits"]), ("I love jazz.", [])])
+async def test_a_post_counts(group: Group, text: str, kinds: list[str]) -> None:
+    post = await append(group, WordsPosted(project=PROJECT, text=text))
+    await group.twins["ana"].memory.read_messages([post])
+    assert await list_kinds(group) == kinds
+
+
+async def test_a_snapshot_keeps_the_question(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    await send(group.world, SENTENCE)
+    snapshot, ids = (await group.world.twin("ana")).memory.fold.take_snapshot()
+
+    events = await group.world.journal.read(twin_address("ana"))
+    restored = ProfileFold("ana", "Ana", "UTC")
+    restored.restore(snapshot, [stored for stored in events if str(stored.id) in ids])
+    assert [source.file for source in restored.profile.unread_sources] == ["notes.md", None]
+
+
+async def test_a_room_about_food_closes_provisionally_and_only_the_author_learns_for_whom() -> None:
+    group = await Group.create(ana="I love pizza.", ben="I love pizza.", cy="I love pizza.")
+    await import_unread(group, "zqxnotes.md")
     room = await group.decide("Pizza", "Salad")
-    own = (await group.read(room, "ana")).result
-    others = (await group.read(room, "ben")).result
-    assert own
-    assert others
-    assert own.provisional
-    assert not own.questions
-    assert [(pending.kind, pending.person) for pending in own.pending] == [("unread", "ana")]
-    assert [(pending.kind, pending.person) for pending in others.pending] == [("unread", None)]
-    assert "Somebody has yet to check their profile" in str((await group.read(room, "ben")).record)
-    for person in group.twins:
-        assert "zqxpen" not in await group.read_everything(room, person)
+
+    own = await group.read(room, "ana")
+    others = await group.read(room, "ben")
+    assert own.status == "closed"
+    assert own.result.provisional
+    assert [(pending.kind, pending.person) for pending in own.result.pending] == [("unread", "ana")]
+    assert [(pending.kind, pending.person) for pending in others.result.pending] == [("unread", None)]
+    assert "zqxnotes" not in await group.read_everything(room, "ben")
     assert "has_unread" not in await group.read_everything(room, "ben")
 
 
-async def test_a_room_about_something_else_is_firm() -> None:
-    group = await Group.create(ana=f"I love Flutter.\n\n{SENTENCE}", ben="I love Flutter.")
-    room = await group.decide("Flutter", "React Native", question="Which framework?", topics=())
-    result = (await group.read(room, "ana")).result
-    assert result
-    assert result.winner
-    assert not result.provisional
-
-
-async def test_settling_them_recounts_an_open_room() -> None:
-    group = await Group.create(ana=DIARY, ben="I love pizza.")
+async def test_a_confirmation_recounts_an_open_room() -> None:
+    group = await Group.create(ana="I love pizza.", ben="I love pizza.")
+    await import_unread(group, "notes.md")
     room = await group.decide("Pizza", "Salad", wait_for_people=True)
     await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
-    assert history.status == "open"
-    assert history.current.result
     assert history.current.result.provisional
-    await dismiss_all(group)
+
+    await confirm(group)
     ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
     assert has_changed(history.current.ballots["ana"], ballot)
     assert not (await group.submit(room, ProfileChanged(person="ana"), reopen=False)).provisional
 
 
-async def test_a_chat_reply_quotes_the_sentence_and_links_to_the_list() -> None:
-    group = await Group.create(ana="")
-    answer = await send(group.world, SENTENCE)
-    assert f"“{SENTENCE}”" in answer.text
-    assert [link.fragment for link in answer.links] == ["#/profile"]
-    assert await list_unread(group) == [SENTENCE]
-    assert not answer.recorded
-
-
-@pytest.mark.parametrize("source", ["message", "file"])
-async def test_it_is_forgotten_and_brought_back_with_its_source(source: str) -> None:
-    group = await Group.create(ana="")
-    await state(group.world, SENTENCE, source)
-    await send(group.world, "Forget what I said about the zqxpen.")
-    assert await list_unread(group) == []
-    await send(group.world, "undo")
-    assert await list_unread(group) == [SENTENCE]
-
-
-@pytest.mark.parametrize("command", ["Keep my allergy private.", "Do not use my allergy.", "Forget my allergy."])
-async def test_a_command_about_a_known_limit_is_not_listed(command: str) -> None:
-    group = await Group.create(ana="I'm allergic to peanuts.")
-    assert "cannot read" not in (await send(group.world, command)).text
-    assert await list_unread(group) == []
-
-
-async def test_it_is_erased_with_its_file() -> None:
-    group = await Group.create(ana=DIARY)
-    [sentence] = (await group.twins["ana"].memory.profile()).unread
-    kept = []
-    for stored in await group.world.journal.read(twin_address("ana")):
-        payload = stored.event.model_dump()  # The query `file_events` finds a file's events by these fields.
-        file = payload.get("sha256") or payload.get("statement", {}).get("span", {}).get("document")
-        if file != sentence.span.document:
-            kept.append(stored)
-    fold = ProfileFold("ana", "Ana", "UTC")
-    fold.read(kept)
-    assert not fold.profile.unread
-    assert "zqxpen" not in str(kept)
-
-
-async def test_a_request_for_secrecy_can_name_it() -> None:
-    world = (await Group.create(ana="I love pizza.", ben="")).world
-    text = "The zqxpen stairs are a nightmare."
-    question = "Are the zqxpen stairs a nightmare?"
-    await world.upload("ana", "shared.md", text)
-    assert all(["zqxpen" in await world.ask(twin, question, "m1", "ben") for twin in ("ana", "ben")])
-    answer = await send(world, "Keep the stairs thing private")
-    [sentence] = (await (await world.twin("ana")).memory.profile()).unread
-    assert sentence.confidential
-    assert [evidence.id for evidence in answer.evidence] == [sentence.id]
-    assert answer.text == f'I\'ll keep this private: "{text}".'
-    assert not any(["zqxpen" in await world.ask(twin, question, "m2", "ben") for twin in ("ana", "ben")])
-
-
 @pytest.mark.parametrize(
-    ("message", "is_listed"),
+    ("message", "is_unread"),
     [
-        ("Remind me what I'm allergic to", False),
-        ("what am i allergic to", False),
+        (SENTENCE, True),
+        ("我对花生过敏得很厉害", True),
         ("Tell me where to eat with my latex allergy", True),
-        ("Find me a pub without stairs", True),
+        ("Can we skip places with steps?", True),
         ("Keep this private: I carry an EpiPen for sesame", True),
+        (f"Forget what I said about pizza. {SENTENCE}", True),
+        (f"{SENTENCE} What do I like?", True),
+        ("Thai or pizza, given that nuts make me swell up?", True),
+        ("Since nuts make me swell up, Thai or pizza?", True),
+        ("Nuts make me swell up: Thai or pizza?", True),
+        ("What can I eat now that nuts make me swell up?", True),
+        ("Hi! Nuts make me swell up", True),
+        ("Hi! I love jazz.", False),
+        ("Thai or pizza?", False),
+        ("I love jazz. What do I like?", False),
+        ("what am i allergic to", False),
+        ("Hello!", False),
+        ("Keep my allergy private.", False),
+        ("Do not use my allergy.", False),
+        ("Please forget my allergy.", False),
     ],
 )
-async def test_a_request_is_listed_only_if_it_may_tell_something_new(message: str, is_listed: bool) -> None:
-    group = await Group.create(ana="I'm allergic to peanuts.")
-    assert ("cannot read" in (await send(group.world, message)).text) == is_listed
-    assert await list_unread(group) == [message] * is_listed
+async def test_a_message_is_unread_unless_the_chat_handled_it(group: Group, message: str, is_unread: bool) -> None:
+    await send(group.world, message)
+    assert await list_kinds(group) == ["limits"] * is_unread
 
 
-@pytest.mark.parametrize("question", ["what can't I eat?", "anything I need to answer?"])
-async def test_only_its_author_is_reminded_of_it(question: str) -> None:
-    group = await Group.create(ana=f"I'm vegan.\n\n{SENTENCE}", ben="")
-    assert "could not read: 1." in (await send(group.world, question)).text
-    assert "could not read" not in await group.world.ask("ana", question, "m1", "ben")
+async def test_after_a_confirmation_the_chat_still_says_what_it_did_not_record(group: Group) -> None:
+    await send(group.world, "It rained all day.")
+    await confirm(group)
+
+    assert (await send(group.world, SENTENCE)).text == NOTHING_READ
+    assert (await send(group.world, f"I love jazz. {SENTENCE}")).text.endswith(REST_NOT_RECORDED)
 
 
-async def test_a_limit_beside_a_request_to_forget_stays_listed_without_it() -> None:
-    group = await Group.create(ana="I like olives.")
-    await send(group.world, f"Forget what I said about olives. {SENTENCE}")
-    assert await list_unread(group) == [SENTENCE]
-
-
-async def test_an_llm_that_reads_the_text_again_takes_it_off_the_list() -> None:
-    group = await Group.create(ana=SENTENCE)
-    fold = ProfileFold("ana", "Ana", "UTC")
-    fold.read(await group.world.journal.read(twin_address("ana")))
-    assert merge_readings(fold.statements, [], ()) == ([], [fold.profile.unread[0].id])
+async def test_only_its_author_is_reminded_of_it(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    assert "a limit may be missing" in (await send(group.world, "what can't I eat?")).text
+    assert "a limit may be missing" not in await group.world.ask("ana", "what can't you eat?", "m1", "ben")

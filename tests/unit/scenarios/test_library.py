@@ -10,6 +10,8 @@ import pytest
 from parley import Twin, decide
 from scenarios.demo.story import CATALOGUE
 
+pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")  # Its own tests expect that warning.
+
 DINNER = "Dinner: satay or pizza?"
 CHAT = "01/05/2026, 10:00 - Mo: I love pizza.\n01/05/2026, 10:01 - Kim: I love sushi.\n01/05/2026, 10:02 - Mo: ok\n"
 
@@ -52,9 +54,41 @@ def test_a_question_changes_no_result_but_an_unread_limit_is_shown_and_does() ->
     ana = Twin("Ana", "I love pizza. I hate satay.")
     ana.ask("Is there anything I can't eat?")
     assert "**Decided: pizza.**" in decide(DINNER, [ana]).record
-    ana.learn("I can't eat whatever they put in that sauce.")
-    assert "may be a limit:\n    I can't eat" in str(ana)
-    assert "**Provisional: pizza.**" in decide(DINNER, [ana]).record
+
+    with pytest.warns(UserWarning, match="confirm_limits"):
+        ana.learn("I like tea. That sauce put me in hospital.")
+    decision = decide(DINNER, [ana])
+    assert ana.unread == ["That sauce put me in hospital."]
+    assert "may hold a limit:\n    That sauce" in str(ana)
+    assert "**Provisional: pizza.**" in decision.record
+    assert "hospital" not in str(decision)
+
+    ana.confirm_limits()
+    assert "**Decided: pizza.**" in decide(DINNER, [ana]).record
+
+
+def test_a_message_that_was_not_understood_warns_too() -> None:
+    ana = Twin("Ana")
+    with pytest.warns(UserWarning, match="confirm_limits"):
+        ana.ask("I like tea. That sauce put me in hospital.")
+    assert ana.unread == ["That sauce put me in hospital."]
+
+
+@pytest.mark.parametrize(
+    ("question", "counts"),
+    [
+        ("Khachapuri or bobotie?", True),
+        ("Mum's birthday: Luigi's or Zum Adler?", True),
+        ("Shall we try Luigi's?", True),
+        ("Which logo: Fox or Owl?", False),
+        ("Which framework: Flutter or React Native?", False),
+        ("Which day: 2 June or 3 June?", False),
+    ],
+)
+def test_unread_text_counts_wherever_an_option_may_be_food_or_a_place(question: str, counts: bool) -> None:
+    with pytest.warns(UserWarning, match="confirm_limits"):
+        ana = Twin("Ana", "That sauce put me in hospital.")
+    assert decide(question, [ana]).history.current.ballots["ana"].has_unread == counts
 
 
 def test_a_string_is_a_description_and_a_file_is_not(tmp_path: Path) -> None:

@@ -104,15 +104,15 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     [
         ("Where can I eat with my nut allergy?", True),
         ("As I'm vegan, how about Thai?", True),
-        ("Am I allergic to nuts, eggs or milk?", False),
-        ("Can I do Monday, Tuesday or Friday?", False),
+        ("What am I allergic to?", False),
+        ("Am I free on Friday?", False),
     ],
 )
 async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
     world = TwinWorld({"ana": "Ana"})
-    [answer] = await world.chat("ana", question)
+    await world.chat("ana", question)
     profile = await (await world.twin("ana")).memory.profile()
-    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit
+    assert profile.has_unread == states_limit
     assert not profile.limits
 
 

@@ -6,7 +6,6 @@ from actors.chat.commands import find_picked
 from actors.chat.confirmation import (
     LIMITS_LINK,
     NAME_THE_SECRET,
-    NO_ENTRY_CHANGED,
     NOTHING_READ,
     PROFILE_LINK,
     REST_NOT_RECORDED,
@@ -121,8 +120,8 @@ async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: T
     assert (await send(world, "forget it, I was joking")).pick_list
 
 
-async def test_a_request_that_is_listed_as_unread_is_told_so_too(world: TwinWorld) -> None:
-    assert NO_ENTRY_CHANGED in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).text
+async def test_a_request_that_is_not_understood_is_told_so_too(world: TwinWorld) -> None:
+    assert NOTHING_READ in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).text
 
 
 async def test_a_request_for_secrecy_stands_if_the_llm_misses_it() -> None:
@@ -137,12 +136,10 @@ async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
     assert await list_profile(world) == await list_private(world) == {"Allergic to sesame"}
 
 
-async def test_a_limit_that_a_command_mentions_first_is_kept() -> None:
+async def test_a_limit_that_a_command_mentions_first_is_asked_for() -> None:
     world = TwinWorld({"ana": "Ana Sousa"})
-    asked = await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
-    [unread] = (await (await world.twin("ana")).memory.profile()).unread
-    assert unread.confidential
-    assert unread.quote in asked.text
+    await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
+    assert (await (await world.twin("ana")).memory.profile()).has_unread
 
 
 async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:

@@ -1,0 +1,88 @@
+"""Track which sources have text that was not understood, until the person confirms their limits.
+
+Only the fact is stored, once for a file and once for all messages, so a long history costs no more than a note.
+"""
+
+from collections.abc import Container
+from typing import NamedTuple
+
+from pydantic import BaseModel, Field
+
+from actors.profile.sources import SourceState
+from parley.events.imports import DocumentImported
+from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated
+from parley.journal import NewEvent, StoredEvent
+from parley.profile.entries import Statement
+from parley.profile.sources import TOLD, identify_source
+from parley.profile.unread import Unread, UnreadSource
+
+
+class _UnreadText(NamedTuple):
+    """A file or, without a `file` hash and `name`, a message. The `source` with this ID brought it at `version`."""
+
+    version: int
+    source: str = TOLD
+    file: str = ""
+    name: str | None = None
+
+
+class UnreadState(BaseModel):
+    """The part of a fold that knows of unread text. Dictionaries are keyed by journal ID.
+
+    Attributes:
+        offline: What was read without an LLM: each file that was not wholly understood, and the first such message.
+        failed: The `Unread` statements. Each counts until it is retracted, as when the LLM reads its text after all.
+        confirmed: The IDs of the sources for which the person has confirmed their limits.
+    """
+
+    offline: dict[str, _UnreadText] = Field(default_factory=dict)
+    failed: dict[str, _UnreadText] = Field(default_factory=dict)
+    confirmed: set[str] = Field(default_factory=set)
+
+    @property
+    def covers_messages(self) -> bool:
+        """Whether the person has been asked because of a message, so that a further one changes nothing."""
+        return TOLD in self.confirmed or any(text.source == TOLD for text in self.offline.values())
+
+    def apply(self, event_id: str, stored: StoredEvent) -> None:
+        """Change the state by one event of the journal."""
+        match event := stored.event:
+            case DocumentImported(deferred=False, is_understood=False):
+                source = identify_source(stored.transaction_id, event.connection)
+                self.offline[event_id] = _UnreadText(stored.version, source, event.sha256, event.name)
+            case MessageUnread() | ExtractionFinished(may_be_unread=True) if not self.covers_messages:
+                self.offline[event_id] = _UnreadText(stored.version)
+            case PreferenceStated(statement=Statement(value=Unread(is_restated=False), file=str(file))):
+                source = identify_source(stored.transaction_id, event.connection)
+                self.failed[event_id] = _UnreadText(stored.version, source, file, event.statement.source_file)
+            case PreferenceStated(statement=Statement(value=Unread(is_restated=False))):
+                self.failed[event_id] = _UnreadText(stored.version)
+            case LimitsConfirmed():
+                self.confirmed.update(event.sources)
+
+    def select_unconfirmed(self, sources: SourceState, statements: Container[str]) -> dict[str, UnreadSource]:
+        """Return the source of each unread text that no confirmation covers, by the text's journal ID, oldest first.
+
+        A confirmation also covers the other versions of its files.
+
+        Args:
+            statements: The IDs of the statements that still stand.
+        """
+        texts = self.offline | self.failed
+        confirmed_files = {text.file for text in texts.values() if text.source in self.confirmed}
+
+        by_id: dict[str, UnreadSource] = {}
+        unconfirmed: dict[str, UnreadSource] = {}
+        for id, text in sorted(texts.items(), key=lambda item: item[1].version):
+            stands = id in self.offline or id in statements
+            if stands and confirmed_files.isdisjoint(sources.versions.get(text.file, [text.file])):
+                if text.source not in by_id:
+                    by_id[text.source] = UnreadSource(id=text.source, file=text.name, since=text.version)
+                unconfirmed[id] = by_id[text.source]
+        return unconfirmed
+
+
+def build_unread_event(message: StoredEvent) -> NewEvent[MessageUnread]:
+    """Build the event for a message that was not understood. Its key is fixed, so only the first is stored."""
+    event = MessageUnread()
+    return NewEvent(stream=message.stream, key=event.kind, occurred_at=message.occurred_at, event=event)

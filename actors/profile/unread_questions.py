@@ -1,0 +1,60 @@
+"""The questions that a twin asks its person because of text that it did not understand."""
+
+from textwrap import shorten
+
+from actors.profile.citations import cite_entries, cite_unread, describe_entry
+from parley.profile.entries import Profile
+from parley.profile.unread import UnreadSentence
+from parley.rooms.outcomes import Question
+
+CONFIRM = "that is all"
+DISMISS = "dismiss"
+
+_RESTATED = "This file states a limit that you had taken back. If it holds, add it again before you dismiss this."
+_MAX_NAMED = 3  # sources or passages in one question
+
+
+def ask_about_unread(profile: Profile) -> list[Question]:
+    """List the one question about all unread text, and one for each limit that a file states again."""
+    questions = [_ask_to_confirm_limits(profile)] if profile.unread_sources else []
+    restated = [sentence for sentence in profile.unread if sentence.is_restated]
+    return questions + [_ask_about_restated(profile.person, sentence) for sentence in restated]
+
+
+def _ask_to_confirm_limits(profile: Profile) -> Question:
+    """Build the question whether the twin knows all of its person's allergies, diets and access needs.
+
+    The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
+    """
+    names = list(dict.fromkeys(source.file or "your messages" for source in profile.unread_sources))
+    others = " and elsewhere" if len(names) > _MAX_NAMED else ""
+    failed = [sentence for sentence in profile.unread if not sentence.is_restated][:_MAX_NAMED]
+    limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
+    known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
+
+    lines = [f"Your twin did not understand everything in {', '.join(names[:_MAX_NAMED])}{others}."]
+    lines += [f"Not read: “{shorten(sentence.quote, 200, placeholder='…')}”" for sentence in failed]
+    lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
+    lines.append("Is that all? If not, add the rest. Until you answer, results about food or a place are provisional.")
+    return Question(
+        id=f"twin:limits:{profile.unread_sources[-1].since}",
+        person=profile.person,
+        kind="limits",
+        title="Your limits",
+        text="\n".join(lines),
+        answers=(CONFIRM,),
+        evidence=(*cite_entries(limits), *map(cite_unread, failed)),
+    )
+
+
+def _ask_about_restated(person: str, sentence: UnreadSentence) -> Question:
+    """Build the question about a sentence that states a limit which the person had taken back."""
+    return Question(
+        id=f"twin:unread:{sentence.id}",
+        person=person,
+        kind="unread",
+        title=sentence.source_file or "One of your files",
+        text=f"{_RESTATED}\n“{shorten(sentence.quote, 600, placeholder='…')}”",
+        answers=(DISMISS,),
+        evidence=(cite_unread(sentence),),
+    )
