@@ -18,7 +18,7 @@ from pydantic import Field
 
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
-from ingestion.extraction.prompts import ENDS_BEFORE_START, QUOTE_NOT_FOUND, REASON_NOT_FOUND
+from ingestion.extraction.prompts import EMPTY_PERIOD, QUOTE_NOT_FOUND, REASON_NOT_FOUND
 from ingestion.extraction.spans import blank_spans, overlaps
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
@@ -228,7 +228,7 @@ class GroundedBatch:
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
         """Build a claim's statement with its dates, scope and audience, and with what it replaces or is ended by.
 
-        Raises ValueError if it ends before it starts, or refers to an unknown project or entry.
+        Raises ValueError if it does not end after it starts, or refers to an unknown project or entry.
         """
         source = evidence.parent.source
         more = claim.more
@@ -237,7 +237,7 @@ class GroundedBatch:
         since = self._parse_moment(more.since)
         until = self._parse_moment(more.until, "24:00")
         if since and until and until <= since:
-            raise ValueError(ENDS_BEFORE_START)
+            raise ValueError(EMPTY_PERIOD)
 
         statement = Statement(
             value=value,

@@ -123,5 +123,5 @@ QUOTE_NOT_FOUND = "no <text> has these words; copy them exactly, or leave it out
 REASON_NOT_FOUND = "no <text> has the words of `because`; copy them exactly, or leave `because` out"
 """Sent back for another attempt if a reason is in none of the texts."""
 
-ENDS_BEFORE_START = "`until` is before `since`"
+EMPTY_PERIOD = "`until` must be later than `since`"
 """Sent back for another attempt if a statement does not end after it begins."""
