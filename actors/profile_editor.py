@@ -241,9 +241,11 @@ class ProfileEditor:
 
         For a question, the LLM may be asked which of the person's occasions it is about.
         """
-        model = self._dependencies.model
-        occasions = await judge_occasions(self._fold.profile, select_listed(proposal), model) if proposal else None
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
+        occasions = None
+        if proposal:
+            shown = proposal.replace(context=(), description="") if is_guest else proposal
+            occasions = await judge_occasions(self._fold.profile, select_listed(shown), self._dependencies.model)
         return self._build_policy(project, proposal, occasions, is_guest=is_guest)
 
     def _build_policy(

@@ -51,8 +51,8 @@ class ProjectIn(Schema):
     description: FreeText | None = Field(
         None,
         max_length=2000,
-        description="What the project is about. Twins and the mediator write proposals from it, which a room's guests "
-        'see too. Omit it to keep it; "" erases it.',
+        description="What the project is about. Twins and the mediator write from it, except in a room that admits "
+        'guests. Omit it to keep it; "" erases it.',
     )
     members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
 

@@ -7,6 +7,7 @@ import pytest
 
 from actors.matching.job import build_matcher
 from actors.profile.forms import Form
+from parley.profile.scope import Scope
 from scenarios.simulation.room import configure_simulation
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -69,6 +70,24 @@ async def test_withheld_messages_stay_out(world: TwinWorld, messages: list[str])
 async def test_a_guests_twin_does_not_see_the_projects_notes(world: TwinWorld, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value=frozenset()))
     assert NOTE not in await read_prompt(world)
+
+
+@pytest.mark.parametrize("is_member", [True, False])
+async def test_only_a_members_occasions_are_judged_with_the_description(
+    world: TwinWorld, monkeypatch: pytest.MonkeyPatch, is_member: bool
+) -> None:
+    ana = await world.twin("ana")
+    [entry] = (await ana.memory.profile()).current
+    typed = ana.memory.fold.statements[entry.id].replace(origin="form", scope=Scope(occasion="parties")).restate()
+    await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
+
+    model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
+    world.dependencies = replace(world.dependencies, model=model)
+    monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
+    config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
+    await (await world.twin("ana")).editor.load_policy(PROJECT, config.proposal.replace(description=NOTE))
+    (prompt,) = model.prompts
+    assert (NOTE in str(prompt)) == is_member
 
 
 async def test_it_sees_the_wording_that_the_person_typed_into_a_form(world: TwinWorld) -> None:
