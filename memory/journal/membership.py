@@ -78,14 +78,14 @@ class MembershipStore(PostgresStore):
         return all(id.isprintable() for id in ids) and await self._postgres.run_autocommit(work)
 
     async def select_managed(
-        self, rooms: list[str], person: str | None, plans: Collection[str], predecessor: str | None
+        self, rooms: list[str], person: str | None, plans: Collection[str], opener: str
     ) -> list[str]:
-        """Return the IDs of those rooms that a caller manages: as owner, as planner, or as the member who opened them.
+        """Return the IDs of the rooms that a caller manages: as owner, or as the member or planner who opened them.
 
-        `plans` lists the projects for which they are a planner. Rooms opened by the caller whose hash is `predecessor`
-        count as opened by them.
+        `plans` lists the projects for which they are a planner. A room that no person opened is theirs if it records
+        the hash `opener`.
         """
-        roles = {"person": person, "plans": list(plans), "predecessor": predecessor}
+        roles = {"person": person, "plans": list(plans), "opener": opener}
         return [id for (id,) in await self._postgres.fetch_all("managed_rooms", ids=rooms, **roles)]
 
     async def put_project(self, project: Project, by: str) -> list[str]:

@@ -81,10 +81,9 @@ SELECT DISTINCT stream FROM seat_request WHERE stream = ANY(%(streams)s) AND NOT
 
 -- name: managed_rooms
 SELECT id FROM unnest(%(ids)s::text[]) AS id, LATERAL (SELECT * FROM room WHERE stream = 'room/' || id LIMIT 1) r
-WHERE project = ANY(%(plans)s::text[])
-   OR %(person)s = (SELECT person FROM project_member WHERE project = r.project ORDER BY place LIMIT 1)
-   OR project IN (SELECT project FROM project_member WHERE person = %(person)s)
-      AND (asked::jsonb ->> 'opened_by' = %(person)s OR opener = %(predecessor)s);
+WHERE %(person)s = (SELECT person FROM project_member WHERE project = r.project ORDER BY place LIMIT 1)
+   OR (project = ANY(%(plans)s::text[]) OR project IN (SELECT project FROM project_member WHERE person = %(person)s))
+      AND (asked::jsonb ->> 'opened_by' = %(person)s OR opener = %(opener)s);
 
 -- name: task_of_room
 SELECT room, context, stage, stage_at FROM room_task WHERE stream = 'room/' || %(room)s;

@@ -137,7 +137,7 @@ class Access:
         return await MembershipStore(self._postgres).can_access(self.caller.person, self.caller.plans, resource, ids)
 
     async def manages_room(self, room: str) -> bool:
-        """Return whether the caller owns or plans for a room's project, or opened the room and is still a member."""
+        """Return whether the caller owns a room's project, or opened the room and is still a member or planner."""
         return room.isprintable() and room in await self.select_managed([room])
 
     async def select_managed(self, rooms: list[str]) -> list[str]:
@@ -145,8 +145,8 @@ class Access:
         caller = self.caller
         if caller.owner or not rooms:
             return rooms
-        predecessor = identify_caller(OWNER) if caller.succeeds_owner else None
-        return await MembershipStore(self._postgres).select_managed(rooms, caller.person, caller.plans, predecessor)
+        opener = identify_caller(OWNER if caller.succeeds_owner else caller)
+        return await MembershipStore(self._postgres).select_managed(rooms, caller.person, caller.plans, opener)
 
     async def is_guest(self, project: str) -> bool:
         """Return whether a caller who may read one of a project's rooms may see nothing else of the project."""

@@ -108,7 +108,7 @@ def manages_room(name: str) -> AccessRule:
         rooms = _read_ids(arguments, name)
         return len(rooms) == 1 and await access.manages_room(rooms[0])
 
-    return AccessRule("the room's opener, or the owner or a planner of its project", allows)
+    return AccessRule("whoever opened the room, or the owner of its project", allows)
 
 
 def can_ask_twin(name: str) -> AccessRule:

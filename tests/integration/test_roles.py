@@ -191,6 +191,25 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(services: Servic
     assert not differences, "\n".join(differences)
 
 
+async def test_a_planner_manages_its_own_rooms_while_it_is_admitted(services: Services) -> None:
+    owner = act_as(services, "owner")
+    await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True, "rival": True}))
+    bot = act_as(services, Caller("bot", claimed_plans=frozenset({CLUB})))
+    rival = act_as(services, Caller("rival", claimed_plans=frozenset({CLUB})))
+    room = (await open_room(services, bot, RoomIn(project=CLUB, question="Tea or coffee?"))).room_id
+
+    with pytest.raises(RequestError, match="restricted"):
+        await close_room(services, rival, room)
+    with pytest.raises(RequestError, match="participants"):
+        await request_pass(services, rival, room)
+    await close_room(services, bot, room)
+
+    await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
+    with pytest.raises(RequestError, match="restricted"):
+        await cancel_room(services, bot, room)
+    await cancel_room(services, owner, room)
+
+
 async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: Services) -> None:
     id = (await open_with_guests(services, "guest")).room_id
     guest = act_as(services, "guest")
