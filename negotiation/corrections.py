@@ -1,6 +1,10 @@
-"""Read an organiser's correction of a room. After the first vote, options can be added and removed, but not edited."""
+"""Read an organiser's correction of a room.
 
-from collections.abc import Collection, Sequence
+An ID stands for one label and time for good, so that no vote reaches an option that its person has not seen.
+After the first vote, options can be added and removed, but not edited.
+"""
+
+from collections.abc import Sequence
 from itertools import count
 
 from negotiation.config import parse_correction
@@ -19,61 +23,95 @@ async def read_correction(
 ) -> ParsedQuestion:
     """Parse and validate the issues that an organiser puts in place of a room's.
 
-    After the first vote, an option that stays keeps its ID and all of its details, and an added one gets a new ID.
+    An option that stays keeps its ID and, after the first vote, all of its details. Any other gets a new ID.
 
     Raises:
         RequestError: The issues are invalid (400), or edit an option after the first vote (409).
     """
     config = history.get_config()
-    current: dict[str, Issue] = {}
-    if history.get_submissions().select(Vote):
-        current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
-        requests = [
-            _identify_options(request, current.get(request.name), _list_ids(history, request.name))
-            for request in requests
-        ]
+    current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
+    fixed = current if history.get_submissions().select(Vote) else {}
+    offered = _list_offered(history)
 
-    parsed = await parse_correction(config, requests, parser)
-    issues = [
-        _restore_options(issue, current[issue.name]) if issue.name in current else issue for issue in parsed.issues
-    ]
+    identified = []
+    for request in requests:
+        listed = current[request.name].candidates if request.name in current else ()
+        options: list[OptionRequest] = []
+        for option in request.options:
+            if request.name in fixed:
+                _refuse_edit(option, listed)
+            taken = _list_taken_ids(option, request.name, offered)
+            options.append(option.replace(id=_choose_id(option, listed, taken, options)))
+        identified.append(request.replace(options=options))
+
+    parsed = await parse_correction(config, identified, parser)
+    issues = [_restore_options(issue, fixed[issue.name]) if issue.name in fixed else issue for issue in parsed.issues]
     return parsed.replace(issues=issues)
 
 
-def _list_ids(history: RoomHistory, name: str) -> set[str]:
-    """Return the IDs that the options of the issue with this name have ever had. A person or a "yes" is no option."""
+def _list_offered(history: RoomHistory) -> list[tuple[str | None, Candidate]]:
+    """Return each option that was ever listed with its issue's name, and each standing idea with None.
+
+    A person or a "yes" is no option. Nor is a proposed day, whose ID is its date however it is labelled.
+    """
     assert history.opening is not None
     issues = list(history.opening.proposal.issues)
     for review in history.get_submissions().select(IssuesReviewed):
         issues += review.issues
 
-    ids: set[str] = set()
+    offered: list[tuple[str | None, Candidate]] = []
     for issue in issues:
-        if issue.name == name and issue.judges_candidates:
-            ids.update(candidate.original.id for candidate in issue.candidates)
-    return ids
+        if issue.judges_candidates:
+            offered += [(issue.name, candidate.original) for candidate in issue.candidates]
+    for issue in history.merge_candidates(history.current).issues:
+        if issue.takes_ideas:
+            offered += [(None, candidate.original) for candidate in issue.candidates]
+    return offered
 
 
-def _identify_options(request: IssueRequest, current: Issue | None, used_ids: Collection[str]) -> IssueRequest:
-    """Give each requested option the ID that it has in `current`, or else one that was never used.
+def _list_taken_ids(option: OptionRequest, issue: str, offered: Sequence[tuple[str | None, Candidate]]) -> set[str]:
+    """Return the IDs, in lower case, that an added option cannot have: its issue's, and those of anything else.
 
-    Raises:
-        RequestError: A listed option is edited (409).
+    Other issues count too, because a vote can name an option by its ID alone.
     """
-    options = []
-    for option in request.options:
-        listed = _find_listed(option, current.candidates if current else ())
-        if listed is None:
-            options.append(option.replace(id=_choose_new_id(option.candidate_id, used_ids)))
-        elif _is_edit(option, listed):
-            raise RequestError(
-                f"“{listed.label}” cannot be edited, because voting has begun.",
-                409,
-                "Remove it, and add another option with a new `id`.",
-            )
-        else:
-            options.append(option.replace(id=listed.id))
-    return request.replace(options=options)
+    return {other.id.casefold() for name, other in offered if name == issue or not _is_same(option, other)}
+
+
+def _choose_id(
+    option: OptionRequest, listed: Sequence[Candidate], taken: set[str], preceding: Sequence[OptionRequest]
+) -> str:
+    """Return the free ID that an option asks for, the ID under which it is `listed`, or a new one from its label."""
+    same = [candidate for candidate in listed if _is_same(option, candidate)]
+    if option.id and (option.id.casefold() not in taken or any(candidate.id == option.id for candidate in same)):
+        return option.id
+    for candidate in same:
+        if not (option.id and _is_edit(option, candidate)):  # An outdated ID must not make new details go unnoticed.
+            return candidate.id
+
+    label = option.label.casefold()
+    id = label[:128]
+    numbers = count(2)
+    while id in taken or any(other.id == id and other.start != option.start for other in preceding):
+        id = f"{label[:120]} ({next(numbers)})"
+    return id
+
+
+def _is_same(option: OptionRequest, candidate: Candidate) -> bool:
+    """Return whether a requested option has a candidate's label and, if it gives a time, that time."""
+    has_time = option.start is None or (option.start, option.end) == (candidate.start, candidate.end)
+    has_series = option.attributes.recurrence in (None, candidate.attributes.recurrence)
+    return option.label.casefold() == candidate.label.casefold() and has_time and has_series
+
+
+def _refuse_edit(option: OptionRequest, candidates: Sequence[Candidate]) -> None:
+    """Raise RequestError (409) if an option differs from the one that it names by its ID, or else by its label."""
+    listed = _find_listed(option, candidates)
+    if listed and _is_edit(option, listed):
+        raise RequestError(
+            f"“{listed.label}” cannot be edited, because voting has begun.",
+            409,
+            "Remove it, and add another option with a new `id`.",
+        )
 
 
 def _find_listed(option: OptionRequest, candidates: Sequence[Candidate]) -> Candidate | None:
@@ -81,15 +119,6 @@ def _find_listed(option: OptionRequest, candidates: Sequence[Candidate]) -> Cand
     if option.id:
         return next((listed for listed in candidates if listed.id == option.id), None)
     return next((listed for listed in candidates if listed.label.casefold() == option.label.casefold()), None)
-
-
-def _choose_new_id(wanted: str, used_ids: Collection[str]) -> str:
-    """Return `wanted`, with a number added if that ID has been used."""
-    id = wanted
-    numbers = count(2)
-    while id in used_ids:
-        id = f"{wanted[:120]} ({next(numbers)})"
-    return id
 
 
 def _is_edit(option: OptionRequest, listed: Candidate) -> bool:

@@ -119,7 +119,8 @@ class BallotPaper:
         if len(found) != 1:
             names = "; ".join(f"{issue}: {candidate.label}" for issue, candidate in listed[:20])
             what_to_do = f"Give an option's id, or one of: {names}." if names else "Wait until the twins have proposed."
-            raise RequestError(f"{name!r} names {len(found) or 'no'} options of this room.", 422, what_to_do)
+            problem = f"names {len(found)} options" if found else "is not on the ballot. The options may have changed"
+            raise RequestError(f"{name!r} {problem}.", 422, what_to_do)
         return found
 
 

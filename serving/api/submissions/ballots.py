@@ -12,7 +12,8 @@ from negotiation.visibility import Reader, Visibility
 from parley.errors import RequestError
 from parley.identity import Title
 from parley.rooms.debate import Message
-from parley.rooms.submissions import Vote
+from parley.rooms.outcomes import Question
+from parley.rooms.submissions import CandidateAnswer, Submission, Vote
 from serving.api.schema import FreeText, Schema
 
 
@@ -69,6 +70,18 @@ def check_version(history: RoomHistory, version: int | None) -> None:
     """Raise RequestError (409) if the room's options were edited since this `version` of its ballot. None passes."""
     if version not in (None, history.get_submissions().version):
         raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+
+
+def check_answer(history: RoomHistory, question: Question, answer: Submission) -> None:
+    """Raise RequestError (409) if an answer favours an option that has gone since its question was asked.
+
+    A refusal passes, because a veto stays with its time or label.
+    """
+    asked_about = history.consents.get_version(question.id)
+    removed = history.consents.compare(asked_about, history.get_submissions().version).removed
+    marks = answer.marks if isinstance(answer, Vote | CandidateAnswer) else ()
+    if any(mark.is_in_favour and mark.target in removed for mark in marks):
+        raise RequestError("The options have changed since you were asked.", 409, "Reload the ballot, and vote there.")
 
 
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:

@@ -32,7 +32,10 @@ from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room
 from serving.services import Services
 
-_ISSUES = "The complete corrected list. After the first vote, options can be added and removed, but not edited."
+_ISSUES = (
+    "The complete corrected list. A new label or time makes a new option, with a new ID. "
+    "After the first vote, options can be added and removed, but not edited."
+)
 
 
 class RoomChangeIn(Schema):

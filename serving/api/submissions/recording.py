@@ -169,7 +169,7 @@ async def build_twin_events(
         expected = await predict_ratings(services, given.person, proposal)
 
     if isinstance(given, Vote) and given.card:
-        if given.version != submissions.version:  # an ID may now stand for another option
+        if given.version != submissions.version:  # the options that it rates may have changed
             return []
         rated = {mark.issue for mark in given.marks}
         marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]

@@ -14,7 +14,7 @@ from parley.rooms.submissions import Submission
 from serving.api.operation import operation, route
 from serving.api.rooms import load_history, load_own_room, load_room_events
 from serving.api.schema import FreeText, Schema, Uid
-from serving.api.submissions.ballots import VoteIn, build_ballot_paper, parse_posted_reason, parse_vote
+from serving.api.submissions.ballots import VoteIn, build_ballot_paper, check_answer, parse_posted_reason, parse_vote
 from serving.api.submissions.recording import SubmissionOut, submit
 from serving.api.submissions.seats import seat_member
 from serving.api.submissions.stale_limits import settle_stale_limits
@@ -93,7 +93,9 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
 
-    submitted = await submit(_parse_answer(history, question, body), history, services)
+    answer = _parse_answer(history, question, body)
+    check_answer(history, question, answer)
+    submitted = await submit(answer, history, services)
     await settle_stale_limits(question, body.answer, services)
     return submitted
 

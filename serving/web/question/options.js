@@ -103,7 +103,8 @@ function createRow(option, ownTime, readonly, addNext, remove) {
   /** @returns {Api.OptionRequest} */
   const read = () => {
     if (!isRenamed()) return option;
-    const renamed = { ...option, label: label.value.trim() };
+    /** @type {Api.OptionRequest} */
+    const renamed = { ...option, id: undefined, label: label.value.trim() };
     if (stillTrue.querySelector("input").checked)
       return { ...renamed, attributes: { ...option.attributes, categories: [] } };
     return { ...renamed, facts: [], attributes: { recurrence: option.attributes?.recurrence } };

@@ -134,7 +134,7 @@ async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
 async def test_a_vote_cannot_test_which_set_leads_in_secret() -> None:
     poll = await Poll.open(GAMES, secret=True)
     await poll.vote(ben="yyn")
-    with pytest.raises(RequestError, match="names no options"):
+    with pytest.raises(RequestError, match="not on the ballot"):
         build_ballot_paper(await poll.group.get_history(poll.room)).parse_vote("ana", "Azul, Catan", {})
 
 

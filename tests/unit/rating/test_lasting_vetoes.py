@@ -65,7 +65,7 @@ async def test_a_vote_lifts_no_veto_against_an_option_that_replaced_its_own() ->
 @pytest.mark.parametrize("edited", [build_menu("Curry", contains=["peanut"]), build_menu("Cury")])
 async def test_an_option_can_be_edited_only_until_the_first_vote(edited: tuple[IssueRequest, ...]) -> None:
     group = await Group.create(vera="", omar="")
-    room = await group.decide(issues=build_menu("Kurry"), wait_for_people=True)
+    room = await group.decide(issues=build_menu(contains=["milk"]), wait_for_people=True)
     await edit(group, room, build_menu())
     await vote(group, room, "vera", {"Pizza": 5})
     with pytest.raises(RequestError, match="“Curry” cannot be edited") as refusal:
