@@ -38,7 +38,7 @@ class Contribution[Content]:
         ids: The message, entries and posts that take them along when they are withdrawn.
         is_own: The person chose the words.
         is_derived: An LLM wrote them after reading the room.
-        is_withdrawn: They are hidden because their person took them back.
+        withdrawal: The one that named them, if that is why they are hidden.
     """
 
     content: Content
@@ -48,7 +48,7 @@ class Contribution[Content]:
     is_own: bool = False
     is_derived: bool = False
     hidden_at: int | None = None
-    is_withdrawn: bool = False
+    withdrawal: Withdrawal | None = None
 
     @property
     def is_generated(self) -> bool:
@@ -147,14 +147,14 @@ class Debate:
         """Return the posted messages that stand, with one position for each person.
 
         Args:
-            with_withdrawn: Also those that their people took back, for a caller that leaves out their words.
+            with_withdrawn: Also those that a withdrawal named, for a caller that leaves out their words.
         """
         latest = {posted.person: posted.content for posted in self.messages if posted.content.kind == "position"}
         standing: dict[str, Message] = {}
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
             is_replaced = message.kind == "position" and not self._is_current(message, latest[message.person])
-            if (posted.hidden_at is None or (with_withdrawn and posted.is_withdrawn)) and not is_replaced:
+            if (posted.hidden_at is None or (with_withdrawn and posted.withdrawal)) and not is_replaced:
                 standing[message.id] = message
         return list(standing.values())
 
@@ -211,7 +211,7 @@ class Debate:
         return self.openings[person].mode if person in self.openings else "only_vote"
 
     def has_taken_over(self, person: str) -> bool:
-        """Return whether a person has sent or withdrawn a position, after which their twin writes none here."""
+        """Return whether a position of the person was sent, withdrawn or hidden. Their twin then writes none here."""
         return any(
             position.content.id in self._withdrawn or (position.is_own and not position.hidden_at)
             for position in self._list_positions(person)
@@ -223,7 +223,7 @@ class Debate:
         return [message for message in written if message.person == person and message.content.kind == "position"]
 
     def may_reply(self, person: str) -> bool:
-        """Return whether a twin speaks for its person, who has withdrawn none of its messages here."""
+        """Return whether a twin speaks for its person, and none of its messages here was withdrawn or hidden."""
         said = {posted.content.id for posted in self.messages if posted.person == person and not posted.is_own}
         return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
 
@@ -386,7 +386,7 @@ class Debate:
             is_tainted = is_tainted or is_named
             if is_named or (is_tainted and contribution.is_derived):
                 contribution.hidden_at = version
-                contribution.is_withdrawn = is_named and isinstance(cause, Withdrawal)
+                contribution.withdrawal = cause if is_named and isinstance(cause, Withdrawal) else None
                 if contribution.is_generated:
                     self._request_pass(by_organiser=cause.person is None)
 

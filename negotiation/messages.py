@@ -97,6 +97,14 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
 
 
+def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
+    """Return the withdrawal by which an organiser hides a posted message. Raises RequestError (404)."""
+    for posted in history.debate.messages:
+        if posted.content.id == id:
+            return Withdrawal(person=posted.content.person, message=id, by_organiser=True)
+    raise RequestError("The room has no such message.", 404, "Use an ID from its `conversation`.")
+
+
 def build_comment_events(
     history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock
 ) -> list[NewEvent]:

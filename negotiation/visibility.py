@@ -86,11 +86,18 @@ class Visibility:
     # Words
 
     def list_messages(self) -> list[PublicMessage]:
-        """Return the conversation, oldest first. A message that its author took back leaves a placeholder."""
+        """Return the conversation, oldest first. A withdrawn or hidden message leaves a placeholder."""
         listed = self._debate.list_messages(with_withdrawn=True)
         standing = {message.id for message in self._debate.list_messages()}
-        shown = filter(self._shows_message, listed)
-        return [self._publish(message, is_withdrawn=message.id not in standing) for message in shown]
+        withdrawals = {posted.content.id: posted.withdrawal for posted in self._debate.messages if posted.withdrawal}
+
+        conversation = []
+        for message in filter(self._shows_message, listed):
+            shown = self._publish(message)
+            if message.id not in standing:
+                shown = shown.remove_text(is_hidden=withdrawals[message.id].by_organiser)
+            conversation.append(shown)
+        return conversation
 
     def find_own_part(self) -> OwnPart | None:
         """Return the reader's position and note, if they take part in a debate."""
@@ -127,10 +134,10 @@ class Visibility:
             return True
         return self.shows_prose if message.by_twin else self.reader.insider
 
-    def _publish(self, message: Message, *, is_withdrawn: bool = False) -> PublicMessage:
+    def _publish(self, message: Message) -> PublicMessage:
         """Convert a message into its public form for this reader, with its author's name."""
         name = self._config.format_names([message.person])
-        return publish_message(message, name, self.reader.person, is_withdrawn=is_withdrawn)
+        return publish_message(message, name, self.reader.person)
 
     # Options
 

@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 
 from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, ProjectText, QuestionRaised
-from parley.events.twin import Forgotten, WordsPosted
+from parley.events.twin import Forgotten, PostHidden, WordsPosted
 from parley.identity import derive_event_id, project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.rooms.config import RoomConfig
@@ -74,6 +74,19 @@ def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> l
 
     forgotten = Forgotten(ids=(derive_post_id(person, id),))  # and with the copy, all that was learned from it
     return [withdrawn, NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
+
+
+def build_hiding_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
+    """Build the events that take a message out of its project. Only its author can make their twin forget it."""
+    id = str(message.id)
+    person = message.event.by
+    event = MessageWithdrawn(message=id, by=person, is_hidden=True)
+    withdrawn = NewEvent(stream=message.stream, key=make_withdrawal_key(id), occurred_at=at, event=event)
+    if person is None:
+        return [withdrawn]
+
+    hidden = PostHidden(post=derive_post_id(person, id))
+    return [withdrawn, NewEvent(stream=twin_address(person), key=f"hidden:{id}", occurred_at=at, event=hidden)]
 
 
 def make_withdrawal_key(message: str) -> str:

@@ -77,7 +77,7 @@ class _View:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
         excluded = {*fold.state.forgotten, *fold.statements, *(busy.evidence_id for busy in fold.profile.busy)}
-        excluded |= {make_value_summary_id(fold.person), *fold.state.value_summary.own}
+        excluded |= {make_value_summary_id(fold.person), *fold.state.value_summary.own, *fold.state.hidden_posts}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [text for text in texts if text.id.partition(":")[0] not in excluded]
 

@@ -291,7 +291,7 @@ def find_restricted(
 
     def find_allowed(id: str, told: Told) -> Reach:
         """Return how far an entry or a post may go now, apart from the person's mode."""
-        if id in forgotten or id in unused or told.post in forgotten:
+        if id in forgotten or id in unused or told.post in forgotten or told.post in fold.state.hidden_posts:
             return Reach.NOBODY
         if id in entries:
             is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording

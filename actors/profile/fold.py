@@ -32,6 +32,7 @@ from parley.events.twin import (
     Explained,
     ExtractionFinished,
     Forgotten,
+    PostHidden,
     PreferenceStated,
     Recommended,
     ResultRemembered,
@@ -139,6 +140,7 @@ class FoldState(BaseModel):
     unextracted: tuple[str, ...] = ()  # messages, posts and choices that wait for extraction, oldest first
     set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
+    hidden_posts: frozenset[str] = frozenset()  # those that a project's owner has hidden
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
     has_deferred_items: bool = False
     forgotten: frozenset[str] = frozenset()  # events to forget, which the projections may still hold
@@ -324,6 +326,7 @@ class ProfileFold:
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
         hidden = {entry_id for entry_id, statement in self.statements.items() if statement.private}
+        hidden.update(entry_id for entry_id, post in self.state.posts.items() if post in self.state.hidden_posts)
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
         )
@@ -462,6 +465,10 @@ class ProfileFold:
                 post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
+                if post in state.hidden_posts:  # hidden during its extraction
+                    state.statements[event_id] = state.statements[event_id].keep_back()
+            case PostHidden(post=post):
+                self._hide_post(post)
             case WordsPosted(needs_extraction=True):
                 state.unextracted += (event_id,)
             case MessageSent(role="person"):
@@ -659,6 +666,14 @@ class ProfileFold:
         state = self.state
         state.unextracted = tuple(id for id in state.unextracted if id not in ids)
         state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
+
+    def _hide_post(self, post: str) -> None:
+        """Note that a post is hidden, and keep its entries back."""
+        state = self.state
+        state.hidden_posts |= {post}
+        for entry_id, statement in state.statements.items():
+            if state.posts.get(entry_id) == post:
+                state.statements[entry_id] = statement.keep_back()
 
     def _unpost(self, entries: set[str]) -> None:
         """Forget the entries of a withdrawn post, and note that the projections must still drop them."""

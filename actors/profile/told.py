@@ -12,6 +12,7 @@ from parley.events.twin import (
     Disclosed,
     DisclosureWithdrawn,
     Forgotten,
+    PostHidden,
     PreferenceStated,
     ReleaseChanged,
 )
@@ -21,7 +22,7 @@ from parley.posts import derive_post_id
 from parley.profile.entries import Statement
 from parley.rooms.debate import DisclosureRecord, Reach
 
-_MayRestrict = Corrected | Forgotten | ConsentChanged | ReleaseChanged | FilesLinked | PreferenceStated
+_MayRestrict = Corrected | Forgotten | PostHidden | ConsentChanged | ReleaseChanged | FilesLinked | PreferenceStated
 
 
 class Told(BaseModel):

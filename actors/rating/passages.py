@@ -112,7 +112,7 @@ class _VisibleText:
     def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], use: Use) -> None:
         profile = fold.profile
         self._use = use
-        self._forgotten = fold.state.forgotten
+        self._excluded = fold.state.forgotten | fold.state.hidden_posts
 
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
@@ -146,7 +146,7 @@ class _VisibleText:
         if needs_caution and (self._is_importing or self._may_be_private(memory)):
             return False
         is_text = data["source"] in ("document", "context") or (data["domain"] == "chat" and self._may_use_turn(memory))
-        return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
+        return is_text and not data.get("calendar") and data["journal_id"] not in self._excluded
 
     def _may_use_turn(self, memory: Memory) -> bool:
         """Return whether a chat message states something, and is not withheld from this use.

@@ -121,6 +121,8 @@ def debate(team: Team) -> None:
     team.visit("correct_note", id=room, text="Anything quick will do.")
     team.visit("list_message_entries", id=room, message=comment["id"])
     team.visit("withdraw_room_message", id=room, message=comment["id"])
+    unwanted = team.call("post_room_message", id=room, text="Buy my old bicycle!")
+    team.visit("hide_room_message", id=room, message=unwanted["id"])
 
     team.visit("remove_participant", id=room, uid=BEN)
     team.visit("add_participant", id=room, uid=BEN)
@@ -185,6 +187,8 @@ def conversation(team: Team) -> None:
     team.call("change_room", id=room, cancelled=True)
     corrected = team.visit("post_message: correct", replaces=message, text=team.prose.make_sentence())
     team.visit("withdraw_message", message=corrected["id"])
+    unwanted = team.call("post_message", text=team.prose.make_sentence())
+    team.visit("hide_message", message=unwanted["id"])
 
 
 def imports(team: Team) -> None:

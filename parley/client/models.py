@@ -1669,6 +1669,7 @@ class ProjectMessage(Model):
     replies_to: str | None
     is_yours: bool
     is_withdrawn: bool
+    is_hidden: bool
     at: datetime
     number: int
     """Orders the project's messages. There are gaps."""
@@ -1838,7 +1839,8 @@ class PublicMessage(Model):
 
     Attributes:     author: The ID of who speaks or is spoken for.     voice: Who chose the words.     label:
     The speaker in words, such as "Ana" or "Ana's twin".     is_yours: The reader or their twin said it, so they
-    may withdraw it.     is_withdrawn: Its author has taken it back, so it has no text.
+    may withdraw it.     is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.
+    is_hidden: The project's owner or the room's organiser took it out.
     """
 
     id: str
@@ -1850,6 +1852,7 @@ class PublicMessage(Model):
     replies_to: str | None
     is_yours: bool
     is_withdrawn: bool
+    is_hidden: bool
 
 
 class PublicObjection(Model):

@@ -519,6 +519,13 @@ class Operations:
     def withdraw_message(self, id: str, message: str) -> None:
         """Take back your message, also after you have left. Your twin forgets what it learned from it."""
 
+    @operation("POST", "/projects/{id}/messages/{message}/hide")
+    def hide_message(self, id: str, message: str) -> None:
+        """Hide anybody's message for good. Everybody sees that it was hidden.
+
+        Its author's twin stops speaking from it, but keeps what it learned: an allergy still rules options out.
+        """
+
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
         """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
@@ -732,6 +739,13 @@ class Operations:
     @operation("GET", "/rooms/{id}/messages/{message}/entries")
     def list_message_entries(self, id: str, message: str) -> list[parley.rooms.debate.Source]:
         """List the entries that your twin used for a position or a reply, and could say again."""
+
+    @operation("POST", "/rooms/{id}/messages/{message}/hide")
+    def hide_room_message(self, id: str, message: str) -> None:
+        """Hide anybody's message for good, as if they had withdrawn it. Everybody sees that it was hidden.
+
+        Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
+        """
 
     @operation("PUT", "/rooms/{id}/notes/{uid}")
     def correct_note(self, id: str, uid: str, *, text: str) -> None:

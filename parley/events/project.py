@@ -103,11 +103,12 @@ class MessagePosted(Event):
 
 
 class MessageWithdrawn(Event):
-    """A `message` was taken back. `by` is its author, or None for a planner."""
+    """A `message` was taken back, or `is_hidden` by the project's owner. `by` is its author, or None for a planner."""
 
     kind: Literal["message_withdrawn"] = "message_withdrawn"
     message: EventId
     by: str | None
+    is_hidden: bool = False
 
 
 class QuestionRaised(Event):

@@ -57,6 +57,13 @@ class WordsPosted(ProjectScoped):
     needs_extraction: bool = True
 
 
+class PostHidden(Event):
+    """A project's owner hid a `post`. The twin no longer quotes it, and keeps its entries back. They still count."""
+
+    kind: Literal["post_hidden"] = "post_hidden"
+    post: EventId
+
+
 class ExtractionFinished(Event):
     """The statements of a message, a post or a choice were extracted. They are in the same commit.
 
@@ -324,6 +331,7 @@ TwinEvent = (
     | ExtractionFinished
     | ChoiceMade
     | WordsPosted
+    | PostHidden
     | Corrected
     | Retracted
     | Forgotten

@@ -56,13 +56,14 @@ class Message(Value):
 
 
 class Withdrawal(Value):
-    """A person takes words back from a room.
+    """A person's words are taken out of a room.
 
     Attributes:
         person: None if the project's context was erased. Then all goes that twins and the mediator have written.
         message: The ID of one of their messages.
         sources: The IDs of entries or posts. Whatever was written from one of them goes.
         by_twin: All goes that their twin has written.
+        by_organiser: The organiser hid the message. Otherwise its person took it back.
     """
 
     kind: Literal["withdrawal"] = "withdrawal"
@@ -70,6 +71,7 @@ class Withdrawal(Value):
     message: str | None = None
     sources: tuple[str, ...] = ()
     by_twin: bool = False
+    by_organiser: bool = False
 
 
 class RedLine(Value):

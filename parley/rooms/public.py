@@ -50,7 +50,8 @@ class PublicMessage(Public):
         voice: Who chose the words.
         label: The speaker in words, such as "Ana" or "Ana's twin".
         is_yours: The reader or their twin said it, so they may withdraw it.
-        is_withdrawn: Its author has taken it back, so it has no text.
+        is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.
+        is_hidden: The project's owner or the room's organiser took it out.
     """
 
     id: str
@@ -62,10 +63,16 @@ class PublicMessage(Public):
     replies_to: str | None = None
     is_yours: bool = False
     is_withdrawn: bool = False
+    is_hidden: bool = False
+
+    def remove_text(self, *, is_hidden: bool) -> Self:
+        """Return the placeholder that it leaves once it is withdrawn or hidden."""
+        return self.replace(text="", replies_to=None, is_withdrawn=True, is_hidden=is_hidden)
 
     def describe(self) -> str:
         """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
-        lines = ["(withdrawn)"] if self.is_withdrawn else self.text.splitlines()
+        placeholder = "(hidden)" if self.is_hidden else "(withdrawn)"
+        lines = [placeholder] if self.is_withdrawn else self.text.splitlines()
         return f"{self.label}: " + "\n    ".join(lines)
 
 
@@ -78,7 +85,7 @@ class OwnPart(Public):
     note: str
 
 
-def publish_message(message: Message, name: str, reader: str | None, *, is_withdrawn: bool = False) -> PublicMessage:
+def publish_message(message: Message, name: str, reader: str | None) -> PublicMessage:
     """Return a message under its person's `name`, for the person with the ID `reader`."""
     return PublicMessage(
         id=message.id,
@@ -86,10 +93,9 @@ def publish_message(message: Message, name: str, reader: str | None, *, is_withd
         voice="twin" if message.by_twin else "person",
         label=f"{name}'s twin" if message.by_twin else name,
         kind=message.kind,
-        text="" if is_withdrawn else message.text,
-        replies_to=None if is_withdrawn else message.replies_to,
+        text=message.text,
+        replies_to=message.replies_to,
         is_yours=message.person == reader,
-        is_withdrawn=is_withdrawn,
     )
 
 

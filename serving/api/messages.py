@@ -16,6 +16,7 @@ from negotiation.messages import (
     build_reply_error,
     compose_message,
     write_comment,
+    write_hiding,
     write_note,
     write_position,
     write_withdrawal,
@@ -27,7 +28,7 @@ from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaise
 from parley.identity import PersonId, RoomId, new_transaction, project_address, room_address
 from parley.journal import NewEvent, StoredEvent, has_event, select, select_events
 from parley.people import Person
-from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_events, build_withdrawal_events
+from parley.posts import CONTEXT_MESSAGES, PLANNER, build_hiding_events, build_message_events, build_withdrawal_events
 from parley.profile.extraction import Author, SourceText
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source, Withdrawal
 from parley.rooms.public import PublicMessage, publish_message
@@ -38,7 +39,16 @@ from serving.api.projects import require_member
 from serving.api.rooms import load_history
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
-from serving.auth.rules import ANY_PERSON, SIGNED_IN, if_present, in_project, in_room, is_self
+from serving.auth.rules import (
+    ANY_PERSON,
+    SIGNED_IN,
+    if_present,
+    in_project,
+    in_room,
+    is_self,
+    manages_room,
+    owns_project,
+)
 from serving.services import Services
 
 _EVENTS_PER_READ = 200
@@ -132,7 +142,7 @@ async def _correct_message(project: str, message: str, text: str, services: Serv
 
     posted = await MessageStore(services.adapters.postgres, project).find(str(events[0].id))
     if posted is None:
-        raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
+        raise RequestError("This message has been hidden, withdrawn or corrected already.", 409, "Post a new one.")
     await _take_from_rooms(stored, services)
     return (await _present_messages(project, [posted], services, access))[0]
 
@@ -169,8 +179,23 @@ async def withdraw_message(services: Services, access: Access, id: Uid, message:
     await _take_from_rooms(stored, services)
 
 
+@route("POST /projects/{id}/messages/{message}/hide", status=204, errors=[404])
+@operation(owns_project("id"))
+async def hide_message(services: Services, access: Access, id: Uid, message: str) -> None:
+    """Hide anybody's message for good. Everybody sees that it was hidden.
+
+    Its author's twin stops speaking from it, but keeps what it learned: an allergy still rules options out.
+    """
+    stored = await MessageStore(services.adapters.postgres, id).find(message)
+    if stored is None:
+        raise RequestError("The project has no such message.", 404, f"See GET /projects/{id}/messages.")
+    events = build_hiding_events(stored, services.adapters.clock.now())
+    await services.adapters.journal.append(events, new_transaction())
+    await _take_from_rooms(stored, services)
+
+
 async def _take_from_rooms(withdrawn: StoredMessage, services: Services) -> None:
-    """Have the author's twin take a withdrawn message out of the rooms in which it used it.
+    """Have the author's twin take a withdrawn or hidden message out of the rooms in which it used it.
 
     A twin does so when it catches up with its journal. After a crash, the projector starts that.
     """
@@ -240,7 +265,9 @@ async def _present_messages(
 ) -> list[ProjectMessage]:
     """Convert stored messages to their API form, with names and rooms, and without withdrawn or erased words."""
     updates = await MessageStore(services.adapters.postgres, project).list_updates(messages)
-    withdrawn = {withdrawal.message for withdrawal in select_events(updates, MessageWithdrawn)}
+    withdrawals = select_events(updates, MessageWithdrawn)
+    withdrawn = {withdrawal.message for withdrawal in withdrawals}
+    hidden = {withdrawal.message for withdrawal in withdrawals if withdrawal.is_hidden}
     questions = select_events(updates, QuestionRaised)
     people = await services.adapters.registry.list_people([message.event.by or "" for message in messages])
     names = {person.uid: person.name for person in people}
@@ -252,7 +279,9 @@ async def _present_messages(
         is_erased = message.event.text.isspace()
         said = message.event.message.replace(id=id)
         name = names.get(by, by) if by else PLANNER
-        shown = publish_message(said, name, access.author, is_withdrawn=is_erased or id in withdrawn)
+        shown = publish_message(said, name, access.author)
+        if is_erased or id in withdrawn:
+            shown = shown.remove_text(is_hidden=id in hidden)
         if by is None:
             shown = shown.replace(author="", voice="planner")
         rooms = tuple(question.room for question in questions if question.message == id)
@@ -344,6 +373,17 @@ async def withdraw_room_message(
     await _append(withdrawal, history, services)
     if keep_back and withdrawal.person:
         await services.twin(withdrawal.person).call(ProfileEditor.keep_back, history.debate.collect_used(message))
+
+
+@route("POST /rooms/{id}/messages/{message}/hide", status=204, errors=[404])
+@operation(manages_room("id"))
+async def hide_room_message(services: Services, access: Access, id: Uid, message: str) -> None:
+    """Hide anybody's message for good, as if they had withdrawn it. Everybody sees that it was hidden.
+
+    Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
+    """
+    history = await load_history(id, services)
+    await _append(write_hiding(history, message), history, services)
 
 
 @route("PUT /rooms/{id}/positions/{uid}", errors=[404, 409])

@@ -193,7 +193,7 @@ class RoomView:
 
         for then, now in zip(past.history.debate.contributions, debate.contributions, strict=False):
             then.hidden_at = now.hidden_at
-            then.is_withdrawn = now.is_withdrawn
+            then.withdrawal = now.withdrawal
         for then in past.history.debate.messages:
             if then.content.id not in standing and not then.content.proposed:
                 then.hidden_at = then.hidden_at or self.history.version

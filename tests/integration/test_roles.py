@@ -26,6 +26,8 @@ from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, r
 from serving.api.messages import (
     MessageIn,
     ProjectMessageIn,
+    hide_message,
+    hide_room_message,
     list_messages,
     post_message,
     post_room_message,
@@ -43,6 +45,7 @@ from serving.api.rooms import (
     RoomIn,
     RoomOut,
     load_history,
+    load_room,
     load_room_events,
     open_room,
     stream_room_events,
@@ -277,6 +280,32 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
             await withdraw_message(services, author, "elsewhere", message.id)
         await withdraw_message(services, author, CLUB, message.id)
     assert [sent.text for sent in (await list_messages(services, owner, CLUB)).messages] == ["", ""]
+
+
+@pytest.mark.parametrize("is_hidden_first", [True, False])
+async def test_a_message_shows_whether_it_was_first_hidden_or_withdrawn(
+    services: Services, monkeypatch: pytest.MonkeyPatch, is_hidden_first: bool
+) -> None:
+    monkeypatch.setattr(Services, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
+    owner = act_as(services, "owner")
+    author = act_as(services, THIRD_PARTY)
+    room = (await open_with_guests(services)).room_id
+    post = await post_message(services, author, CLUB, ProjectMessageIn(text="Buy my bicycle!"))
+    comment = await post_room_message(services, author, room, MessageIn(text="Buy my bicycle!"))
+
+    for hides in (is_hidden_first, True, False):
+        if hides:
+            await hide_message(services, owner, CLUB, post.id)
+            await hide_room_message(services, owner, room, comment.id)
+        else:
+            await withdraw_message(services, author, CLUB, post.id)
+            await withdraw_room_message(services, author, room, comment.id)
+
+    posts = (await list_messages(services, author, CLUB)).messages
+    comments = (await load_room(room, services, author)).shown.list_messages()
+    for message in (posts[-1], comments[-1]):
+        assert message.text == ""
+        assert message.is_hidden == is_hidden_first
 
 
 @pytest.mark.parametrize("by_operator", [True, False])

@@ -52,7 +52,8 @@ export function createConversation(channel) {
 }
 
 /** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
-function renderMessage({ id, label, voice, kind, text, at, replies_to, is_withdrawn }, colour, answered, controls) {
+function renderMessage(message, colour, answered, controls) {
+  const { id, label, voice, kind, text, at, replies_to, is_withdrawn } = message;
   const origin = at ? formatTime(at) : kind;
   return h(
     "article.said",
@@ -65,15 +66,26 @@ function renderMessage({ id, label, voice, kind, text, at, replies_to, is_withdr
     avatar(label, colour),
     h(
       ".speech",
-      h("header", h("b", label), h("small", is_withdrawn ? "withdrawn" : origin), !is_withdrawn && controls),
+      h(
+        "header",
+        h("b", label),
+        h("small", is_withdrawn ? describeRemoval(message) : origin),
+        !is_withdrawn && controls,
+      ),
       replies_to && renderReference(answered),
       text && h("p", { dir: "auto" }, text),
     ),
   );
 }
 
+/** @param {Message} message Only those of a project have a time. */
+function describeRemoval({ is_hidden, at }) {
+  if (!is_hidden) return "withdrawn";
+  return at ? "hidden by the owner" : "hidden by an organiser";
+}
+
 /** @param {Message} answered */
-const describeReply = ({ label, text }) => `Replying to ${label} · ${text || "withdrawn"}`;
+const describeReply = (answered) => `Replying to ${answered.label} · ${answered.text || describeRemoval(answered)}`;
 
 /** @param {Message} [answered] Missing if it is not loaded, or was replaced. */
 function renderReference(answered) {
@@ -92,6 +104,13 @@ export function withdrawButton(noun, consequence, withdraw) {
   return quietButton("Withdraw", () =>
     openFormDialog(`Withdraw this ${noun}?`, withdraw, h("p", consequence), confirm),
   );
+}
+
+/** @param {string} noun @param {string} consequence @param {Action} hide */
+export function hideButton(noun, consequence, hide) {
+  const notice = h("p", "Everybody sees that it was hidden. You cannot undo this.");
+  const confirm = actions(h("button.primary.bad", `Hide ${noun}`));
+  return quietButton("Hide", () => openFormDialog(`Hide this ${noun}?`, hide, h("p", consequence), notice, confirm));
 }
 
 /** @param {Channel} channel */

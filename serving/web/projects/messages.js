@@ -1,6 +1,6 @@
 // A project's live conversation.
 
-import { createConversation, textBox, withdrawButton } from "../conversation/conversation.js";
+import { createConversation, hideButton, textBox, withdrawButton } from "../conversation/conversation.js";
 import { del, get, path, post, streamEvents } from "../lib/api.js";
 import { h, navigate, randomId, sleep } from "../lib/dom.js";
 import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
@@ -10,9 +10,11 @@ const NOTICE =
   "All members and planners see it. Your twin learns from it, and may use it in this project’s rooms and briefs.";
 const WITHDRAWAL =
   "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.";
+const HIDING =
+  "It disappears for everybody, and no twin repeats it. Its author’s twin keeps what it learned, so an allergy still counts. Questions and decisions that came from it stay.";
 
-/** @param {ViewContext} context @param {string[]} members In the order of their colours. */
-export async function renderMessages({ me, id, signal }, members) {
+/** @param {ViewContext} context @param {string[]} members In the order of their colours. @param {boolean} isOwner */
+export async function renderMessages({ me, id, signal }, members, isOwner) {
   let page = await get("/projects/{id}/messages", { id });
   /** @type {Map<string, Api.ProjectMessage>} */
   const known = new Map();
@@ -29,12 +31,15 @@ export async function renderMessages({ me, id, signal }, members) {
       withdrawButton("message", WITHDRAWAL, () => del("/projects/{id}/messages/{message}", { id, message })),
     ];
   };
+  /** @param {Api.PublicMessage} other */
+  const renderHiding = ({ id: message }) =>
+    hideButton("message", HIDING, () => post("/projects/{id}/messages/{message}/hide", { id, message }));
   const { log, composer, show } = createConversation({
     noun: "message",
     notice: NOTICE,
     post: (body) => post("/projects/{id}/messages", { id, body: { ...body, person: me.uid } }).then(showOwn),
     renderActions: (message) => [
-      message.is_yours && renderOwnActions(message),
+      message.is_yours ? renderOwnActions(message) : isOwner && renderHiding(message),
       quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to))),
       known.get(message.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the room")),
     ],

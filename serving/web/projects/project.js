@@ -40,7 +40,7 @@ export async function projectView({ me, id, signal }) {
   const project = await load();
   const contextCard = await renderContext(id);
   const { title, description } = project;
-  const messages = await renderMessages({ me, id, signal }, project.members);
+  const messages = await renderMessages({ me, id, signal }, project.members, ownsProject(me, project));
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),

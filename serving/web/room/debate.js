@@ -1,6 +1,6 @@
 // A room's conversation, which grows while the twins debate, and the request for another pass.
 
-import { createConversation } from "../conversation/conversation.js";
+import { createConversation, hideButton } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { pluralise } from "../lib/format.js";
@@ -12,12 +12,13 @@ import { announceChange, hasDebate, isBusy } from "./status.js";
  * Return the `element` and `update(state)`. On a phone, it has only the latest message until the reader wants more.
  * @param {Room} first
  */
-export function createDebate({ room_id: id, me, config }) {
+export function createDebate({ room_id: id, me, config, may_manage }) {
   const { log, composer, show } = createConversation({
     noun: "comment",
     notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. It is not a vote.`,
     post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).finally(announceChange),
-    renderActions: (message) => message.is_yours && renderWithdrawal(id, message),
+    renderActions: (message) =>
+      message.is_yours ? renderWithdrawal(id, message) : may_manage && renderHiding(id, message),
   });
   const note = h("small");
   const nextPass = actions();
@@ -38,6 +39,16 @@ export function createDebate({ room_id: id, me, config }) {
     redraw(nextPass, [mayAsk, state.passes_left], () => mayAsk && renderPassRequest(state));
   };
   return { element, update };
+}
+
+/** @param {string} room @param {Api.PublicMessage} message */
+function renderHiding(room, { id, kind, voice }) {
+  const silence = voice === "twin" ? ` That twin posts no other ${kind} here.` : "";
+  return hideButton(
+    kind,
+    `It disappears, with what an AI wrote after it, and the record is written again. Votes, vetoes and an adopted decision stay.${silence}`,
+    () => post("/rooms/{id}/messages/{message}/hide", { id: room, message: id }).finally(announceChange),
+  );
 }
 
 /** @param {number} messages @param {boolean} mayWrite */

@@ -25,3 +25,22 @@ def test_a_member_talks_and_raises_a_question(server: RunningServer, client: Api
     tab.press("Ask all members")
     tab.page.get_by_role("link", name="message of").click()
     expect(asked.get_by_role("link", name="Open the room")).to_be_visible()
+
+
+def test_the_owner_hides_a_post_and_a_comment(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    mo, nell = people = client.create_group("page-hiding", {"mo": {}, "nell": {}})
+    room = client.decide("page-hiding", "Tea or coffee?", people, wait_for_people=True)["room_id"]
+    client.api.post_message("page-hiding", person=nell, text="Buy my bicycle!")
+    client.api.post_room_message(room, person=nell, text="Buy my bicycle!")
+
+    for place, noun, hider in (
+        ("projects/page-hiding", "message", "the owner"),
+        (f"rooms/{room}", "comment", "an organiser"),
+    ):
+        tab.open_as(mo, f"{server.url}/#/{place}")
+        message = tab.page.get_by_role("article", name="Nell")
+        tab.press("Hide", message)
+        tab.check_layout(f"hide-{noun}")
+        tab.press(f"Hide {noun}")
+        expect(message).to_contain_text(f"hidden by {hider}")
+        expect(message).not_to_contain_text("bicycle")

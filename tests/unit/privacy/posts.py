@@ -1,11 +1,11 @@
-"""Post messages in a group's project, and withdraw them."""
+"""Post messages in a group's project, and withdraw or hide them."""
 
 from datetime import timedelta
 
 from negotiation.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.journal import StoredEvent
-from parley.posts import build_message_events, build_withdrawal_events
+from parley.posts import build_hiding_events, build_message_events, build_withdrawal_events
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
@@ -19,4 +19,9 @@ async def post(group: Group, person: str, text: str, *context: StoredEvent) -> S
 
 async def withdraw(group: Group, message: StoredEvent[MessagePosted]) -> None:
     await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
+    await group.twins[message.event.by].memory.profile()
+
+
+async def hide(group: Group, message: StoredEvent[MessagePosted]) -> None:
+    await group.world.journal.append(build_hiding_events(message, group.world.clock.now()), "hiding")
     await group.twins[message.event.by].memory.profile()

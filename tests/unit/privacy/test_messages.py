@@ -16,7 +16,7 @@ from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group, list_ruled_out
-from tests.unit.privacy.posts import post, withdraw
+from tests.unit.privacy.posts import hide, post, withdraw
 
 
 async def restart(group: Group, person: str, **dependencies: Any) -> None:
@@ -38,6 +38,46 @@ async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:
     await withdraw(group, message)
     assert "zqxcrust" not in await group.read_everything(room, "ben")
     assert "zqxcrust" not in (await group.world.chat("ben", "What did Ana say about pizza?"))[0]
+
+
+@pytest.mark.parametrize("was_read", [True, False])
+async def test_a_hidden_message_still_vetoes_and_is_no_longer_spoken(was_read: bool) -> None:
+    group = await Group.create(ana="", ben="")
+    await group.allow("ana", mode="speak_for_me")
+    message = await post(group, "ana", "I love zqxcrust pizza. I am allergic to peanuts.")
+    rooms = []
+    if was_read:
+        rooms.append(await group.decide("pizza", "peanut stew"))
+        assert "zqxcrust" in await group.read_everything(rooms[0], "ben")
+
+    await hide(group, message)
+    rooms.append(await group.decide("pizza", "peanut stew"))
+    for room in rooms:
+        assert "zqxcrust" not in await group.read_everything(room, "ben")
+        assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
+    assert "zqxcrust" not in str(await group.twins["ana"].brief(PROJECT, "pizza"))
+    assert not group.twins["ana"].memory.fold.build_shared_profile(frozenset({PROJECT})).entries
+    assert "I love zqxcrust pizza." in await list_quotes(group, "ana")
+
+    await withdraw(group, message)
+    assert await list_quotes(group, "ana") == []
+
+
+@pytest.mark.parametrize("person", ["ana", "ben"])
+async def test_a_hidden_message_enters_no_ballots_prompt(person: str) -> None:
+    group = await Group.create(ana="I love sushi.", ben="I love sushi.")
+    message = await post(group, "ana", "The pizza place by the zqxbridge burns my dinner.")
+    question = (await group.get_history(await group.decide("pizza", "sushi"))).get_config().proposal
+
+    async def read_prompts() -> str:
+        model = ScriptedModel(judge_all)
+        await restart(group, person, model=model, matcher=build_matcher(model))
+        await group.twins[person].cast_ballot(question)
+        return str(model.prompts)
+
+    assert "zqxbridge" in await read_prompts()
+    await hide(group, message)
+    assert "zqxbridge" not in await read_prompts()
 
 
 async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:

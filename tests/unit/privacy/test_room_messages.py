@@ -9,6 +9,7 @@ from negotiation.messages import (
     MAX_MESSAGES,
     build_comment_events,
     write_comment,
+    write_hiding,
     write_note,
     write_position,
     write_withdrawal,
@@ -17,7 +18,7 @@ from parley.errors import RequestError
 from parley.events.room import ResultReached
 from parley.journal import NewEvent, select
 from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, Removed, RoomCancelled
+from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, PassRequested, Removed, RoomCancelled
 from serving.notifications.rules import derive_notifications
 from tests.unit.privacy.group import Group
 
@@ -61,6 +62,21 @@ async def test_a_comment_shows_at_once_with_its_name_and_only_in_the_room(group:
     assert view.publish_event(view.events[-1]).text == last.text
     await group.submit(room)
     assert "terrace" not in await group.read_everything(room, "dan", insider=False)
+
+
+async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) -> None:
+    room = await open_room(group)
+    before = await group.get_history(room)
+    position = next(message for message in before.debate.list_messages() if message.person == "ben")
+    await store(group, room, write_hiding(before, position.id))
+    await group.submit(room, PassRequested())
+
+    for reader in ("ana", "ben"):
+        view = await group.view(room, reader)
+        for shown in (view.shown, view.rewind_to(before.version).shown):
+            said = [message.describe() for message in shown.list_messages() if message.author == "ben"]
+            assert said == ["Ben's twin: (hidden)"]
+    assert (await group.get_history(room)).current.ballots["ben"] == before.current.ballots["ben"]
 
 
 async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
