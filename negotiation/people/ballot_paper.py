@@ -1,6 +1,7 @@
 """Convert people's votes and answers into submissions."""
 
 from collections.abc import Mapping, Sequence
+from string import punctuation
 
 from parley.errors import RequestError
 from parley.issues import Issue
@@ -50,7 +51,7 @@ class BallotPaper:
         """Convert an answer into a submission. Free text proposes comma-separated candidates.
 
         Raises:
-            RequestError: The question has fixed answers and this is not one of them (422).
+            RequestError: It names nothing, or is not one of the question's fixed answers (422).
         """
         normalised = answer.strip().casefold()
         if question.answers and normalised not in {valid.casefold() for valid in question.answers}:
@@ -78,7 +79,10 @@ class BallotPaper:
             return CandidateAnswer(person=person, question=id, marks=marks)
 
         labels = [part.strip()[:100] for part in answer.split(",")]
-        named = tuple(Candidate(id=label.lower(), label=label) for label in labels if label)
+        named = tuple(Candidate(id=label.lower(), label=label) for label in labels if label.strip(punctuation))
+        if not named:
+            raise RequestError("This answer names nothing.", 422, "Give one or more options, separated by commas.")
+
         marks = tuple(Mark(issue=question.issue, candidate=candidate.id, says="chosen") for candidate in named)
         return CandidateAnswer(person=person, question=id, marks=marks, proposed={question.issue: named})
 

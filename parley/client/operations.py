@@ -697,8 +697,8 @@ class Operations:
         """Let your twin's ballot stand as your answer, until the options are changed.
 
         The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
-        ballot's `version` to get 409 if the options have changed since you read it. A ballot with blank rows
-        gets 409 too. It has no effect on a closed room.
+        ballot's `version` to get 409 if the options have changed since you read it. An empty ballot, or one
+        with blank rows, gets 409 too. It has no effect on a closed room.
         """
 
     @operation("POST", "/rooms/{id}/close")

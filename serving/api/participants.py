@@ -318,19 +318,33 @@ async def accept_ballot(
     """Let your twin's ballot stand as your answer, until the options are changed.
 
     The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
-    to get 409 if the options have changed since you read it. A ballot with blank rows gets 409 too. It has no effect on
-    a closed room.
+    to get 409 if the options have changed since you read it. An empty ballot, or one with blank rows, gets 409 too.
+    It has no effect on a closed room.
     """
     history = (await load_own_room(uid, id, services)).history
     check_version(history, version)
     if history.status != "open":
         return SubmissionOut(id=None)
 
-    is_cast = any(uid in record.ballots for record in history.rounds)  # A newcomer has seen it in the invitation.
-    sections = await fill_ballot(history, uid, services) if is_cast else []
-    if blank := [row.option.label for section in sections for row in section.rows if row.is_blank]:
-        raise RequestError(f"Your twin does not know your view on: {', '.join(blank)}.", 409, "Vote yourself.")
+    await require_filled_ballot(history, uid, services)
     return await submit(BallotAccepted(person=uid), history, services)
+
+
+async def require_filled_ballot(history: RoomHistory, person: str, services: Services) -> None:
+    """Raise RequestError (409) if a person's ballot has a blank row, or no answer at all.
+
+    A twin that has yet to cast its ballot is asked for the one that a newcomer saw in their invitation.
+    """
+    form = build_ballot_form(history, person)
+    question = history.get_config().proposal.with_issues(form.issues)
+    ratings = await _load_ratings(history, form, person, services) or await predict_ratings(services, person, question)
+    marks = list_standing_marks(person, history.get_submissions(), ratings)
+    rows = [row for section in form.list_sections(marks, ratings) for row in section.rows]
+
+    if blank := [row.option.label for row in rows if row.is_blank]:
+        raise RequestError(f"Your twin does not know your view on: {', '.join(blank)}.", 409, "Vote yourself.")
+    if not any(row.answer or row.suggested for row in rows):
+        raise RequestError("Your twin has filled in nothing that you could accept.", 409, "Vote yourself.")
 
 
 async def fill_ballot(history: RoomHistory, person: str | None, services: Services) -> list[BallotSection]:
