@@ -11,7 +11,7 @@ type Language = str
 _OTHER_FUNCTION_WORDS = {
     "es": "el los las que es una por con para mi muy pero está como",
     "fr": "le les et est une pas je tu qui dans pour sur nous vous c'est j'ai",
-    "it": "di che non per sono della il",
+    "it": "di che non sono della il",
     "nl": "het een van niet ik dat voor zijn",
     "pt": "um uma não eu com",
     "da": "og",

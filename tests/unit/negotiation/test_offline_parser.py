@@ -370,3 +370,7 @@ def test_the_occasion_follows_the_typed_time_of_all_options() -> None:
     moved = IssueRequest(name="dinner", kind="choice", options=tuple(options))
     (issue,) = read_issues(make_request("Dinner on Friday at 7pm: pizza or sushi?").replace(issues=(moved,)))
     assert issue.model_dump()["occasion"] == {"start": start, "end": end}
+
+
+def test_prices_per_person_do_not_make_a_question_foreign() -> None:
+    assert parse_question(make_request("Dinner: sushi (€25 per person) or pizza (€18 per person)?")).unused == ()
