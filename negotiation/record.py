@@ -452,7 +452,7 @@ class _Writer:
             "Over budget": [candidate.label for candidate in self._asked.list_over_budget()],
             "Already past": [part.label for part in result.ineligible if part.reason == "past"],
             "Not possible for somebody": [] if result.accepted or self._asked.plan else result.ruled_out,
-            "Refused on most ballots": [part.label for part in result.ineligible if part.reason == "refused"],
+            "Refused by most who have a view": [part.label for part in result.ineligible if part.reason == "refused"],
             "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }
 

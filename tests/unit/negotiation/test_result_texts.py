@@ -124,10 +124,10 @@ CASES = {
         ("n", "y", "n"),
         leading="So far, the answer is no. Waiting for 1 more person. | No | There is no majority for it. | Ana voted"
         " against it. | Ben voted for it. | Assumed: whoever likes what the question names says yes.",
-        public="Decided: no. | No | There is no majority for it. | Ana and Cem voted against it. | Refused on most "
-        "ballots: Buy a tent. | Ben voted for it.",
-        secret="Decided: no. | No | There is no majority for it. | Refused on most ballots: Buy a tent. | Assumed: "
-        "whoever likes what the question names says yes.",
+        public="Decided: no. | No | There is no majority for it. | Ana and Cem voted against it. | "
+        "Refused by most who have a view: Buy a tent. | Ben voted for it.",
+        secret="Decided: no. | No | There is no majority for it. | Refused by most who have a view: "
+        "Buy a tent. | Assumed: whoever likes what the question names says yes.",
     ),
     "several issues": Case(
         [DAYS, FOOD],
