@@ -121,6 +121,7 @@ _REJECT = partial(read_wishes, -0.6)
 _NO_ALCOHOL = _state(Diet(name="alcohol_free"))
 _STEP_FREE = _state(AccessNeed(need="step_free"))
 _NO_FLYING = _state(TextLimit(text="No flying", topic="travel", excludes=("flying",)))
+_NO_SWIMMING = _state(TextLimit(text="No swimming", excludes=("swimming",)))
 
 # (pattern, reader if affirmed, reader if negated)
 _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
@@ -147,6 +148,7 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     ("i can (?:climb|manage|use|take|handle|do|(?:walk|go|get) up) (?:any )?(?:stairs|steps)", deny(_STEP_FREE), _STEP_FREE),
     ("i can (?:walk|stand) (?:far|(?:for )?long(?: distances)?)", None, _state(AccessNeed(need="limited_walking"))),
     (f"i {_CAN}?(?:fly|(?:take|get on) (?:a )?(?:planes?|flights?))", deny(_NO_FLYING), _NO_FLYING),
+    ("i can swim", deny(_NO_SWIMMING), _NO_SWIMMING),
     # Money and workload
     ("(?:my|our) budget is X", read_budget, None),
     (r"(?:my|our) (?=\w+ budget is )X", _read_purpose_and_budget, None),
@@ -193,7 +195,7 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     ("i (?:am|work as) an? X", read_occupation, None),
     ("i am (?:bad|terrible|hopeless|useless|awful|rubbish) (?:at|with) X", UNSKILLED, None),
     ("i am (?:learning|a beginner (?:at|in)) X", partial(read_skills, "beginner"), None),
-    ("i can (?=(?:cook|drive|swim|code|ski|sing|bake|draw)$)X", SKILLED, UNSKILLED),
+    ("i can (?=(?:cook|drive|code|ski|sing|bake|draw)$)X", SKILLED, UNSKILLED),
     ("(?:i (?:think|believe)(?! of )(?: that)?|in my (?:opinion|view)(?: ,)?) X", partial(_read_opinion, 1), partial(_read_opinion, -1)),
     ("(?=(?:(?!says |thinks |said |i )[^ ]+ ){1,6}(?:should|ought to) (?!have been))X", partial(_read_opinion, 1), None),
 ]  # fmt: skip

@@ -87,6 +87,7 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("I prefer tea to coffee.", [Preference(subject="tea", score=0.7, over="coffee", category="drink")]),
         ("A profile should not show salary.", [Opinion(statement="A profile should not show salary")]),
         ("I can get to the lake only if Tom drives.", [Conditional(subject="lake", condition="Tom drives")]),
+        ("I can't swim.", [TextLimit(text="No swimming", excludes=("swimming",))]),
         ("I can't do hiking.", [TextLimit(text="No hiking", excludes=("hiking",))]),
         ("Allergies: nuts, eggs", [NUT, EGG]),
         ("# Allergies\n\nSevere:\n- nuts\n- eggs\n\n# Shopping\n- milk", [NUT, EGG]),
