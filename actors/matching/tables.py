@@ -1,7 +1,7 @@
 """Check hard limits against the tables.
 
-What an option names can always break a limit. Where the tables cannot tell, the person is asked only if the limit bears
-on the option.
+What an option names can always break a limit, but only a dish that the tables know whole can clear one. Where they
+cannot tell, the person is asked only if the limit bears on the option.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -279,22 +279,30 @@ class _Checker:
             return "unknown"
         if not self._may_be_food():
             return "met"
+        if allergy and self.label.is_translated:  # even its claims are partial: "ohne Eiersalat" becomes "without egg"
+            return "unknown"
         if allergy and kinds & _CROSS_REACTIVE_GROUPS & self.label.contents.certain:
             return "unknown"
 
-        can_choose = not allergy and bool(kinds & _AVOIDABLE_ON_A_MENU)
-        if can_choose and name == "alcohol" and "drink" not in self._categories and "food" in self._categories:
-            return "unknown" if name in self.label.contents.possible else "met"
         open_parts = [part for part in parts if not self._tables.is_covered(name, part.absent)]
         if any(self._may_contain(part, name) for part in open_parts):
             return "unknown"
-        if (parts and not open_parts) or (can_choose and "menu" in self.label.contents.certain):
+        can_choose = not allergy and bool(kinds & _AVOIDABLE_ON_A_MENU) and self._has_menu()
+        if can_choose or (parts and not open_parts):
             return "met"
 
         recognised = any(
             self._tables.is_food(term) and self._tables.sections[term] != "marker" for term in self.label.terms
         )
         return "met" if recognised and all(self._is_fully_listed(part, name) for part in open_parts) else "unknown"
+
+    def _has_menu(self) -> bool:
+        """Whether the option is a place with a choice of dishes, unlike "Italian saltimbocca" or "French dip"."""
+        if "menu" not in self.label.contents.certain:
+            return False
+        names_food = any(self._tables.sections[term] in ("dish", *INGREDIENT_SECTIONS) for term in self.label.terms)
+        may_be_dish = names_food or self.label.parts[0].phrase.doubtful
+        return "place" in self._asked or not may_be_dish
 
     def _contains(self, part: LabelPart, name: str, *, allergy: bool = False) -> bool:
         """Whether a part of the label surely has a substance, also within a mixed group such as "seafood".
@@ -315,10 +323,12 @@ class _Checker:
 
     def _is_fully_listed(self, part: LabelPart, name: str) -> bool:
         """Whether the tables would show the substance if this part had it."""
-        if part.phrase.unrecognised or "anything" in part.contents.possible or name not in self._tables.sections:
+        is_partly_known = self.label.is_translated or part.phrase.unrecognised or "anything" in part.contents.possible
+        if is_partly_known or name not in self._tables.sections:
             return False
         if self._has_only_ingredients(part):
-            return True
+            return not part.phrase.terms or self._tables.servings.isdisjoint(normalise(self._text).split())
+
         # A dish may list only "milk" although it has butter, so something of the same kind leaves a doubt.
         kinds = self._tables.expand(name).certain
         related = {kind for kind in kinds if self._tables.sections[kind] == "ingredient"} & part.contents.possible

@@ -109,6 +109,10 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
         if attributes.access:
             topics.add("place")
 
+    # "Chicken Run" may be a film, but "Chicken Kiev" beside "Lobster Thermidor" is a dish.
+    if not isinstance(issue, PlanIssue) and sum(map(_mentions_food, _list_options(issue))) > 1:
+        topics.add("food")
+
     asked = find_issue_categories(issue.name, question)
     if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
         topics.discard("food")
@@ -141,6 +145,12 @@ def _read_name(text: str) -> frozenset[Topic]:
         if stated & barriers:
             topics.add("place")
     return frozenset(topics)
+
+
+def _mentions_food(option: Candidate) -> bool:
+    """Return whether an option's label has the name of a meat or a major allergen anywhere in it."""
+    tables = load_tables()
+    return any(tables.is_food(term) and tables.is_tracked(term) for term in read_label(option.label).terms)
 
 
 def _may_be_restaurants(proposal: RoomQuestion) -> bool:

@@ -72,12 +72,18 @@ class LabelPart(NamedTuple):
 
 
 class ParsedLabel(NamedTuple):
-    """An option's text as the tables understand it."""
+    """An option's text as the tables understand it.
+
+    Attributes:
+        is_translated: It names a food in another language. That shows only some of what is in it: "Butterkekse"
+            becomes "butter".
+    """
 
     parts: tuple[LabelPart, ...]
     contents: TermContents
     terms: Terms
     unrecognised: tuple[str, ...]
+    is_translated: bool
 
     @property
     def is_prose(self) -> bool:
@@ -92,7 +98,9 @@ def read_label(text: str) -> ParsedLabel:
     A claim applies to its own phrase ("vegan cheese"). A claim that stands alone ("Pizza, gluten-free") applies to
     every dish, but never to an ingredient that the text names ("Walnut cake, nut-free option").
     """
-    clauses = [list(map(_read_phrase, _split_phrases(clause))) for clause in _PUNCTUATION.split(_translate(text))]
+    spelled = "".join(map(_spell_symbol, text))
+    english = translate_foods(spelled, _is_english)
+    clauses = [list(map(_read_phrase, _split_phrases(clause))) for clause in _split_clauses(english)]
     phrases = [phrase for clause in clauses for phrase in clause]
     unrecognised = tuple(word for phrase in phrases for word in phrase.unrecognised)
 
@@ -104,7 +112,8 @@ def read_label(text: str) -> ParsedLabel:
 
     parts = tuple(_expand_phrase(phrase, absent, diets) for phrase in phrases)
     terms = frozenset(term for phrase in phrases for term in phrase.terms)
-    return ParsedLabel(parts, merge_contents(part.contents for part in parts), terms, unrecognised)
+    contents = merge_contents(part.contents for part in parts)
+    return ParsedLabel(parts, contents, terms, unrecognised, is_translated=english != spelled)
 
 
 @lru_cache(maxsize=4096)
@@ -146,10 +155,10 @@ def read_heading(question: str) -> str:
     return question.partition("?")[0].partition(":")[0]
 
 
-def _translate(text: str) -> str:
-    """Prepare a label for the tables: in lower case, with its foods in English and its symbols spelled out."""
-    english = translate_foods("".join(map(_spell_symbol, text)), _is_english)
-    return english.casefold().replace("meatless", "meat-free").replace("&", " and ").replace("?", " maybe, ")
+def _split_clauses(text: str) -> list[str]:
+    """Split a label at its punctuation, in lower case and with "&" and "?" spelled out."""
+    plain = text.casefold().replace("meatless", "meat-free").replace("&", " and ").replace("?", " maybe, ")
+    return _PUNCTUATION.split(plain)
 
 
 def _spell_symbol(character: str) -> str:
@@ -287,11 +296,13 @@ def _expand_dish(term: str, absent: Terms, preceding: set[str]) -> TermContents:
 
 
 def _is_unlisted_recipe(phrase: Phrase) -> bool:
-    """Whether bare ingredients form the name of a dish that has more in it, such as "orange chicken"."""
+    """Whether known words form the name of a dish that the tables lack, such as "garlic mushrooms" or "banana boat".
+
+    The last word says what a compound is, so "mushroom risotto" is a listed dish.
+    """
     tables = load_tables()
-    if len(phrase.terms) < 2 or any(tables.sections[term] not in INGREDIENT_SECTIONS for term in phrase.terms):
-        return False
-    return any(tables.expand(term).certain & {"meat", "seafood"} for term in phrase.terms)
+    has_ingredient = any(tables.sections[term] in INGREDIENT_SECTIONS for term in phrase.terms)
+    return has_ingredient and len(phrase.terms) > 1 and tables.sections[phrase.terms[-1]] != "dish"
 
 
 def _is_figurative(phrase: Phrase) -> bool:

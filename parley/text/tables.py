@@ -65,6 +65,7 @@ class Tables:
         sections: The section in which each term first appears.
         other_subjects: The normalised words by which a question asks for neither food nor a place.
         roles: The role of each normalised function word: a key of `[words]`, or the name of the diet that it labels.
+        servings: The neutral words that turn an ingredient into a dish, such as "bowl".
     """
 
     def __init__(self) -> None:
@@ -88,6 +89,8 @@ class Tables:
 
         roles = _split_values(lists["words"]) | {name: diet.labels for name, diet in self.diets.items()}
         self.roles = {normalise(word): role for role, row in roles.items() for word in row}
+        self.servings = frozenset(word for word, role in self.roles.items() if role == "serving")
+        self.roles |= dict.fromkeys(self.servings, "neutral")
 
     def expand(self, term: str, absent: Terms = frozenset(), *, defaults: bool = True) -> TermContents:
         """Return what a term is or contains, by following its links in the tables.

@@ -110,3 +110,9 @@ def test_veto_of_a_possible_idiom_has_a_question(
     request = make_request(make_profile(value), option, question=question)
     [found] = screen_option(request, option, request.profile.limits).checks
     assert (found.status, bool(found.question)) == ("violated", is_asked)
+
+
+def test_two_partly_known_dishes_make_a_room_about_food() -> None:
+    proposal = configure("Chicken Kiev or Lobster Thermidor?").proposal
+    [peanuts] = check(proposal, "Chicken Kiev", PEANUTS)
+    assert peanuts.status == "unknown"

@@ -110,3 +110,34 @@ def test_a_price_limit_applies_to_its_category(label: str, status: str) -> None:
 @pytest.mark.parametrize(("label", "issue"), [("Rice 🥜", "Menu"), ("Rice 🥮", "Menu"), ("Peanut tasting", "Theme")])
 def test_a_symbol_or_a_theme_does_not_hide_an_allergen(label: str, issue: str) -> None:
     assert check(Allergy(allergen="peanut"), make_option(label, issue)).status != "met"
+
+
+@pytest.mark.parametrize(
+    "dish",
+    [
+        "Butterkekse", "Honigkuchen", "Kaassoufflé", "Ostkaka", "Juustokakku", "Сырники", "Τυρόπιτα", "Sütlaç",
+        "계란말이", "Rice bowl", "Cheese board", "Garlic mushrooms", "Banana boat", "Ginger nuts", "Custard creams",
+        "Eggplant parmesan", "Italian saltimbocca", "French dip",
+    ],
+)  # fmt: skip
+def test_a_translated_or_partly_known_dish_clears_no_limit(dish: str) -> None:
+    allergies = [Allergy(allergen=name) for name in ("wheat", "egg", "milk", "peanut", "sesame", "fish")]
+    diets = [Diet(name=name) for name in get_args(DietName)]
+    assert [limit for limit in (*allergies, *diets) if check(limit, make_option(dish, "Dinner")).status == "met"] == []
+
+
+@pytest.mark.parametrize(
+    ("allergen", "dish", "status"),
+    [
+        ("milk", "Butterkekse", "violated"),
+        ("egg", "Schnitzel ohne Eiersalat", "unknown"),
+        ("egg", "Tuna salad", "unknown"),
+    ],
+)
+def test_a_part_of_a_name_can_show_an_allergen_but_not_hide_one(allergen: str, dish: str, status: str) -> None:
+    assert check(Allergy(allergen=allergen), make_option(dish)).status == status
+
+
+def test_a_partly_known_dish_raises_no_suspicion_that_would_overrule_an_llm() -> None:
+    profile = make_profile(Allergy(allergen="peanut"))
+    assert not screen_option(make_request(profile), make_option("Butterkekse"), profile.limits).suspected
