@@ -43,7 +43,7 @@ from parley.events.twin import (
 )
 from parley.identity import derive_id, make_chat_key
 from parley.journal import StoredEvent
-from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
+from parley.profile.calendars import Booking, CalendarSpan, KnownBusy, Occurrence, is_in_use
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
@@ -89,6 +89,14 @@ class _LastMessage(BaseModel):
     announces_secret: bool = False
 
 
+class _CalendarFile(BaseModel):
+    """An uploaded calendar: the journal IDs of its appointments, its latest stamp, and when it was read."""
+
+    appointments: tuple[str, ...]
+    stamp: datetime | None
+    read_at: datetime
+
+
 class _Replaced(BaseModel):
     """What newer files have replaced, by journal ID. It is kept as it was, so that it can be restored."""
 
@@ -125,6 +133,7 @@ class FoldState(BaseModel):
     booking_version: int = 0
     booked_uids: set[str] = Field(default_factory=set)
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
+    calendar_files: dict[str, _CalendarFile] = Field(default_factory=dict)
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
@@ -428,8 +437,19 @@ class ProfileFold:
         """
         if any(calendar.is_stale for calendar in self.state.calendars.values()):
             return ()
-        visible = (calendar for id, calendar in self.state.calendars.items() if is_visible(id))
+        visible = (self._empty_if_ended(calendar) for id, calendar in self.state.calendars.items() if is_visible(id))
         return tuple(sorted(visible, key=lambda calendar: (calendar.start, calendar.evidence_id)))
+
+    def _empty_if_ended(self, calendar: CalendarSpan) -> CalendarSpan:
+        """Return a calendar's period, or an empty one if its file was out of use: 0.3.0 stored a period even then."""
+        state = self.state
+        file = state.calendar_files.get(calendar.evidence_id)
+        if file is None:
+            return calendar
+
+        listed = (state.busy.get(id) or state.replaced.busy.get(id) for id in file.appointments)
+        occurrences = (Occurrence(known.busy.title, known.busy.end, known.repeats) for known in listed if known)
+        return calendar if is_in_use(occurrences, file.stamp, file.read_at) else calendar.replace(end=calendar.start)
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
         """List the visible appointments and bookings by their start.
@@ -480,11 +500,13 @@ class ProfileFold:
             case ItemImported(deferred=True) | ChunkImported(deferred=True):
                 state.has_deferred_items = True
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
-                state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=find_event_uid(revision.item))
+                uid = find_event_uid(revision.item)
+                repeats = not revision.item.endswith(":")  # `event:<uid>:<recurrence>`
+                state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=uid, repeats=repeats)
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)
             case CalendarCovered():
-                self._add_calendar(event_id, event)
+                self._add_calendar(event_id, event, stored.occurred_at)
             case ChoiceMade():
                 self._add_choice(event_id, event)
             case AnswerRated(rating=rating):
@@ -527,13 +549,17 @@ class ProfileFold:
         if choice.own_words:
             state.unextracted += (event_id,)
 
-    def _add_calendar(self, event_id: str, covered: CalendarCovered) -> None:
+    def _add_calendar(self, event_id: str, covered: CalendarCovered, read_at: datetime) -> None:
         """Store the period that a calendar covers. A live calendar replaces or, if disconnected, removes its last."""
         state = self.state
         if covered.live_id:
             state.calendars = {id: span for id, span in state.calendars.items() if span.live_id != covered.live_id}
             if covered.start == covered.end and not covered.is_stale:  # disconnected
                 return
+        elif covered.origin.is_whole and not covered.origin.states_period:
+            file = _CalendarFile(appointments=tuple(covered.appointments), stamp=covered.origin.stamp, read_at=read_at)
+            state.calendar_files[event_id] = file
+
         state.calendars[event_id] = CalendarSpan(
             evidence_id=event_id,
             start=covered.start,

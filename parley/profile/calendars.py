@@ -1,6 +1,9 @@
 """Appointments, the periods that calendars cover, and the time that a room's decision takes."""
 
-from datetime import date, time, timedelta
+from collections import Counter
+from collections.abc import Iterable
+from datetime import date, datetime, time, timedelta
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field
@@ -11,6 +14,9 @@ from parley.records import Span, Value
 from parley.schedule import Interval, span_hours
 
 _LONGEST_DAY = timedelta(hours=25)
+_RECENT = timedelta(days=60)
+_MAX_SERIES_AGE = timedelta(days=365)
+_MAX_YEARLY_OCCURRENCES = 2  # in the period for which a calendar is read
 
 
 class Busy(Value):
@@ -35,12 +41,14 @@ class KnownBusy(Value):
     Attributes:
         is_booking: A room decided it. All occurrences of a booking have the same ID.
         uid: The UID of a calendar event that may be a copy of a room's.
+        repeats: It is one occurrence of a calendar's series.
     """
 
     evidence_id: str
     busy: Busy
     is_booking: bool = False
     uid: str | None = None
+    repeats: bool = False
 
 
 class CalendarSpan(Value):
@@ -57,6 +65,32 @@ class CalendarSpan(Value):
     source_file: str | None = None
     live_id: str | None = None
     is_stale: bool = False
+
+
+class Occurrence(NamedTuple):
+    """What `is_in_use` needs to know of an appointment."""
+
+    title: str
+    end: datetime
+    repeats: bool
+
+
+def is_in_use(occurrences: Iterable[Occurrence], stamp: datetime | None, read_at: datetime) -> bool:
+    """Return whether a calendar had a recent or upcoming appointment when it was read. Only then are its gaps free.
+
+    A series goes on after its calendar is abandoned. So a yearly one, such as a birthday, never counts, and no other
+    does if the calendar's latest `stamp` is over a year old.
+    """
+    series = Counter[str]()
+    for occurrence in occurrences:
+        if occurrence.end < read_at - _RECENT:
+            continue
+        if not occurrence.repeats:
+            return True
+        series[occurrence.title] += 1
+
+    is_old = stamp is not None and stamp < read_at - _MAX_SERIES_AGE
+    return not is_old and any(count > _MAX_YEARLY_OCCURRENCES for count in series.values())
 
 
 def hash_uid(uid: str) -> str:

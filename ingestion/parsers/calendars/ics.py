@@ -32,7 +32,7 @@ from ingestion.parsers.calendars.zones import ZoneResolver
 from ingestion.parsers.documents.text import decode_text
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 from parley.events.imports import CalendarOrigin
-from parley.profile.calendars import hash_uid
+from parley.profile.calendars import Occurrence, hash_uid, is_in_use
 
 LIVE_HEADER = "BEGIN:VCALENDAR\nX-PARLEY-CALENDAR:"
 """How a connector's file starts. The calendar's ID follows."""
@@ -150,6 +150,12 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         left_out.append("An event has no readable date, so this calendar does not show when you are free.")
     elif unknown_times:
         left_out.append("The dates of events that cannot be read do not count as free. You will be asked about them.")
+    elif is_snapshot and _has_ended(calendar, expanded.events, origin, options):
+        span = span.replace(end=span.start)
+        left_out.append(
+            "This calendar has no recent or upcoming appointments, apart from any that repeat by themselves. "
+            "So it does not show when you are free: add the calendar that you use now."
+        )
 
     return ParsedDocument(
         name=name,
@@ -181,6 +187,16 @@ def _is_snapshot(
         return False
     has_name = identity.id or _get_header(calendar, "X-WR-CALNAME") or _get_header(calendar, "X-WR-RELCALID")
     return bool(has_name) or len(_collect_uids(events, unreadable)) > 1
+
+
+def _has_ended(
+    calendar: Calendar, events: Sequence[CalendarEvent], origin: CalendarOrigin, options: ParseOptions
+) -> bool:
+    """Return whether a calendar is out of use. An empty one is, unless a connection or a date range vouches for it."""
+    if not calendar.walk("VEVENT"):
+        return not origin.states_period
+    occurrences = (Occurrence(event.title, event.end, bool(event.recurrence)) for event in events)
+    return not is_in_use(occurrences, origin.stamp, options.now)
 
 
 def _collect_uids(events: Sequence[Any], unreadable: Sequence[UnreadableEvent] = ()) -> set[str]:
