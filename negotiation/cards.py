@@ -58,10 +58,18 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
         text += " “Cannot” rules an option out: use it only for what is impossible for you."
     if is_no_a_veto:
         text += " “No” to a time or a task means the same."
+    if doubted := [name_part(part) for part in parts if _is_in_doubt(person, part, opinions)]:
+        text += f" “No” also rules out what may conflict with one of your limits: {join_phrases(doubted)}."
 
     moment = f"{submissions.version}:{len(submissions.list_votes(person))}"
     id = derive_question_id(person, moment, *(part.model_dump_json() for part in parts))
     return Question(id=id, person=person, kind="rating", text=text, answers=(SKIP_CARD,), parts=tuple(parts))
+
+
+def _is_in_doubt(person: str, part: QuestionPart, opinions: Opinions) -> bool:
+    """Return whether a row of a card may break one of the person's limits."""
+    rating = opinions.find_rating(person, part.issue, part.candidate)
+    return rating is not None and rating.status == "unknown"
 
 
 def _label_row(issue: Issue, shown: Candidate, proposal: RoomQuestion) -> str:

@@ -177,6 +177,12 @@ class _Basis(NamedTuple):
     is_question: bool = False
 
 
+def _index_doubts(ballot: Ballot) -> dict[Target, tuple[str, ...]]:
+    """Return the evidence IDs of the unknown limits, for each target that the twin neither clears nor vetoes."""
+    ratings = index_targets(ballot)
+    return {target: rating.unknown_limits for target, rating in ratings.items() if rating.status == "unknown"}
+
+
 class ConsentLog:
     """What each vote and answer of a room was about. It is built from the room's events, in their order.
 
@@ -195,6 +201,8 @@ class ConsentLog:
         self._offered: frozenset[Target] = frozenset()
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
+        self._doubts: defaultdict[str, list[dict[Target, tuple[str, ...]]]] = defaultdict(list)  # like `ballots`
+        self._last_ballots: dict[str, int] = {}  # by the ID of a vote, the index of its twin's ballot then
 
     def record(self, stored: StoredEvent) -> None:
         """Note the issues, options or ballot in the next event, or which of them a vote or question rests on."""
@@ -207,6 +215,7 @@ class ConsentLog:
                 self.options |= {option.id: option for option in pool.options}
             case BallotCast(ballot=ballot):
                 self.ballots[ballot.person].append((self._counted_version, ballot))
+                self._doubts[ballot.person].append(_index_doubts(ballot))
                 if self._findings[ballot.person].ballot:
                     del self._findings[ballot.person]
                 self._findings[ballot.person].ballot = ballot
@@ -221,6 +230,8 @@ class ConsentLog:
             case Submitted(submission=submission):
                 id = str(stored.id)
                 self._shown[id] = self._offered
+                if isinstance(submission, Vote):
+                    self._last_ballots[id] = max(0, len(self._doubts[submission.person]) - 1)
                 self._record_submission(id, submission, stored.recorded_at)
 
     def get_version(self, id: str) -> int:
@@ -237,6 +248,14 @@ class ConsentLog:
         """Return whether something was on the ballot when the vote or answer with this journal ID was given."""
         version = self.get_version(id)
         return target in self._shown[id] or target in self.compare(version, version).after
+
+    def list_doubts(self, id: str, person: str, target: Target) -> set[str]:
+        """Return the limits that `target` may break, by the twin's ballots at or since the vote with this ID."""
+        found: set[str] = set()
+        for doubts in self._doubts[person][self._last_ballots[id] :]:
+            for covered in self._list_covered(target):
+                found.update(doubts.get(covered, ()))
+        return found
 
     def find_vote_consent(self, id: str, target: Target) -> Consent:
         """Return the limits that a yes to `target` overrides, in the vote with this journal ID.

@@ -1,7 +1,7 @@
 """How one person counts: their own vote overrides their twin's ballot, and whole options follow from their parts.
 
-Their "no" to a time means "I cannot come", and to a task of their own "I will not do it": both are vetoes. Anything
-else can still win, unless most people refuse it.
+Their "no" to a time means "I cannot come", and to a task of their own "I will not do it": both are vetoes. So is a
+"no" to what may break one of their limits. Anything else can still win, unless most people refuse it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -312,7 +312,12 @@ class _Combiner:
 
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)
-        return self._apply_own_score(rating, option)
+
+        rating = self._apply_own_score(rating, option)
+        own = self.own.scores.get(option.id)
+        if own and own.score < REFUSED_BELOW and rating.status == "unknown":
+            return rating.replace(score=0, unknown_limits=(), veto=_build_veto(own.evidence_id))
+        return rating
 
     @cached_property
     def _has_tasks(self) -> bool:

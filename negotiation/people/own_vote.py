@@ -1,9 +1,10 @@
 """What one person has told a room themselves, as it applies to the room's current options.
 
-An answer lapses when its option is removed. A veto stays with that time or label.
+An answer lapses when its option is removed. A veto stays with that time or label. A "no" to what may break one of
+the person's limits answers the question whether it is possible for them, and so is a veto.
 """
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from negotiation.options.opinions import Target
@@ -12,7 +13,7 @@ from negotiation.people.submissions import Submissions
 from parley.issues import Issue
 from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
 from parley.rooms.ballots import Rating
-from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Vote
+from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Submission, Vote
 
 
 class OwnMark(NamedTuple):
@@ -22,6 +23,7 @@ class OwnMark(NamedTuple):
         evidence_id: The journal ID of its submission.
         question: The ID of the question that it answers. None in a vote.
         origin: Set if it is a veto that the candidate inherits: `IssueDiff.identify` of the one that it was cast on.
+        is_implied: It is the "impossible" that follows from a "no", and so ends when that is changed.
     """
 
     mark: Mark
@@ -29,6 +31,7 @@ class OwnMark(NamedTuple):
     question: str | None
     consent: Consent
     origin: Hashable | None = None
+    is_implied: bool = False
 
 
 class OwnScore(NamedTuple):
@@ -59,6 +62,7 @@ class OwnVote:
         self._version = submissions.version
         self._consents: dict[Target, Consent] = {}
         self._missed_drops = False
+        self._confirmed = _index_confirmed(submissions.get_own(person).values())
 
         self.marks: dict[Target, OwnMark] = {}
         self.possibilities: dict[Target, OwnMark] = {}
@@ -111,6 +115,10 @@ class OwnVote:
         consent = self.get_consent(target)
         return (rating.violations - consent.violations) | (set(rating.unknown_limits) - consent.doubts)
 
+    def drop_confirmed(self, target: Target, rating: Rating) -> Rating:
+        """Return the twin's `rating` without the doubts that the person has settled by answering a question."""
+        return Consent(doubts=frozenset(self._confirmed.get(target, ()))).settle(rating)
+
     def passes_over(self, issue: Issue, candidate: Candidate) -> bool:
         """Return whether the person chose a rival of the candidate, or a proposal of the mediator that lacks it."""
         target = issue.name, candidate.id
@@ -156,6 +164,7 @@ class OwnVote:
                 accepted = self._identify_accepted(id, submission)
                 standing = [own for own in standing if own.origin not in accepted]
                 self.removed_vetoes = {key: veto for key, veto in self.removed_vetoes.items() if key not in accepted}
+                standing = self._drop_implied(standing, id, submission)
 
             match submission:
                 case Vote(card=str()):
@@ -219,15 +228,39 @@ class OwnVote:
         """
         diff = self._compare_since(id)
         question = submission.question if isinstance(submission, CandidateAnswer) else None
-        for mark in submission.marks:
+        implied = list(self._imply_vetoes(id, submission)) if isinstance(submission, Vote) else []
+        for mark in (*implied, *submission.marks):
+            is_implied = mark in implied and mark not in submission.marks
             if mark.target not in diff.removed:
-                yield OwnMark(mark, id, question, self._find_consent(id, submission, mark))
+                yield OwnMark(mark, id, question, self._find_consent(id, submission, mark), is_implied=is_implied)
             if mark.target in diff.before and self._is_veto(mark, diff.before[mark.target]):
                 if mark.target in diff.removed:
                     self.removed_vetoes[diff.identify(mark.target)] = diff.before[mark.target], id
                 for issue, candidate in diff.list_heirs(mark.target):
                     inherited = mark.replace(issue=issue, candidate=candidate)
-                    yield OwnMark(inherited, id, question, NO_CONSENT, diff.identify(mark.target))
+                    yield OwnMark(inherited, id, question, NO_CONSENT, diff.identify(mark.target), is_implied)
+
+    def _imply_vetoes(self, id: str, vote: Vote) -> Iterator[Mark]:
+        """Yield "impossible" for all that a vote refuses and that may break a limit, unless they called it possible."""
+        listings = self._compare_since(id).before
+        for target in _list_refused(vote, listings):
+            listing = listings.get(target)
+            if listing and (not listing.can_be_vetoed or listing.candidate.is_only_a_time(listing.issue.subject_kind)):
+                continue  # A no to a time only means that they cannot come.
+            if self._log.list_doubts(id, self._person, target) - self._confirmed.get(target, set()):
+                issue, candidate = target
+                yield Mark(issue=issue, candidate=candidate, says="impossible")
+
+    def _drop_implied(self, standing: list[OwnMark], id: str, submission: Vote | CandidateAnswer) -> list[OwnMark]:
+        """Return the marks without the implied vetoes of what a submission marks anew, or accepts in a whole option."""
+        targets = {mark.target for mark in submission.marks}
+        if isinstance(submission, Vote):
+            for option, score in submission.scores.items():
+                if score > NO_OPINION:
+                    targets |= self._log.options[option].parts
+
+        changed = {*targets, *map(self._compare_since(id).identify, targets)}
+        return [own for own in standing if not own.is_implied or changed.isdisjoint((own.mark.target, own.origin))]
 
     def _find_consent(self, id: str, submission: Vote | CandidateAnswer, mark: Mark) -> Consent:
         """Return the limits despite which a mark accepts its candidate."""
@@ -284,6 +317,30 @@ class OwnVote:
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own
+
+
+def _index_confirmed(submissions: Iterable[Submission]) -> dict[Target, set[str]]:
+    """Return the limits despite which a person has answered that each candidate is possible."""
+    answers = {given.question: given for given in submissions if isinstance(given, CandidateAnswer)}
+    confirmed: dict[Target, set[str]] = {}
+    for answer in answers.values():
+        for mark in answer.marks:
+            if mark.says == "fine":
+                confirmed.setdefault(mark.target, set()).update(mark.evidence)
+    return confirmed
+
+
+def _list_refused(vote: Vote, listings: Mapping[Target, Listing]) -> Iterator[Target]:
+    """Yield what a vote says no to: by a low score, or by choosing its issue's "no" or "none of these"."""
+    marked = {mark.target for mark in vote.marks}
+    for mark in vote.marks:
+        if mark.is_rating and mark.score < REFUSED_BELOW:
+            yield mark.target
+        elif mark.is_in_favour and mark.target in listings:
+            issue, chosen = listings[mark.target]
+            if issue.declines(chosen) or chosen.attributes.stands_for == "none":
+                rivals = ((issue.name, candidate.id) for candidate in issue.candidates)
+                yield from (rival for rival in rivals if rival not in marked)
 
 
 def _replace_removed(option: Option, diff: IssueDiff) -> Option:

@@ -164,6 +164,8 @@ class BallotProposal(Model):
     wording: str
     answer: Literal["yes", "if_need_be", "no", "cannot"] | None
     """What the person answered."""
+    in_doubt: bool = False
+    """It may conflict with one of their hard limits, so `no` is a veto."""
 
 
 class BallotRow(Model):
@@ -175,7 +177,7 @@ class BallotRow(Model):
     suggested: Literal["yes", "if_need_be", "no"] | None
     """What their twin would answer, if it knows."""
     in_doubt: bool = False
-    """Their twin cannot tell whether it keeps their hard limits."""
+    """It may conflict with one of their hard limits, so `no` is a veto."""
 
 
 class BallotSection(Model):
@@ -2607,7 +2609,7 @@ class VoteIn(Model):
     """Gets 5 points; its rivals get at most 2.5."""
     scores: dict[str, float] = Field(default_factory=dict)
     answers: dict[str, dict[str, Literal["yes", "if_need_be", "no"]]] = Field(default_factory=dict)
-    """The ballot, by issue name and option ID. They score 5, 3 and 0."""
+    """The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
     proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = None

@@ -355,7 +355,8 @@ async def fill_ballot(history: RoomHistory, person: str | None, services: Servic
     ratings = await _load_ratings(history, form, person, services)
     submissions = history.get_submissions()
     marks = list_standing_marks(person, submissions, ratings)
-    return form.list_sections(marks, ratings)
+    own = OwnVote(person, submissions)
+    return form.list_sections(marks, {target: own.drop_confirmed(target, rating) for target, rating in ratings.items()})
 
 
 def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
@@ -366,11 +367,17 @@ def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | 
         return None
 
     answer = None
+    in_doubt = False
     counted = history.last_count.counted.get(person or "")
     if counted and (rating := counted.find_rating(option.id)):
         answer = find_mediated_answer(OwnVote(counted.person, history.get_submissions()), rating)
+        in_doubt = rating.status == "unknown"
     return BallotProposal(
-        id=option.id, label=format_option(option, paper.issues), wording=option.wording, answer=answer
+        id=option.id,
+        label=format_option(option, paper.issues),
+        wording=option.wording,
+        answer=answer,
+        in_doubt=in_doubt,
     )
 
 

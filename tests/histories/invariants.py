@@ -74,6 +74,9 @@ class Referee:
             assert not has_counted, f"a {self.status} room changed by itself"
         if self.status != "open":
             self._opened_at = self._system.clock.now()
+        if has_counted:
+            for uid in self._group.seated:
+                self._group.people[uid].count(self._group.items)
 
         if history.status == "open":
             assert not must_close, "the organiser could not close the room"
@@ -253,6 +256,7 @@ class Referee:
             "mediator's proposal won": any(x.result.winner and x.result.winner.wording for x in history.closings),
             "time booked": self._bookings,
             "best attended accepted": self.accepted_absences,
+            "no to a suspected dish": any(person.feared for person in group.people.values()),
             "vetoer removed": any(group.left_behind.values()),
             "restarted in a count": self._system.restarts,
         }

@@ -168,7 +168,7 @@ class RoomMachine(RuleBasedStateMachine):
                 if answer == "no":
                     person.ruled_out.add(item)
                 else:
-                    person.accept(item)
+                    person.confirm(item)
                 if (person.vote.get(item) == "no") != (answer == "no"):
                     person.vote.pop(item, None)
         self._settle(may_open=True)

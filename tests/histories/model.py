@@ -46,6 +46,9 @@ class Person:
         waived: The items that they accepted although they had a limit against them.
         ruled_out: The items that they called impossible when the room asked.
         risked: The allergies despite which they accepted a dish of unknown contents.
+        confirmed: Those of them that they accepted in answer to a question, which outlasts their vote.
+        suspected: The items that their twin's last ballot could not clear.
+        feared: The items to which they said no, and which their twin suspected then or since.
         proposals: Whether they called each of the mediator's proposals possible, by its ID.
     """
 
@@ -54,6 +57,9 @@ class Person:
     waived: set[Item] = field(default_factory=set)
     ruled_out: set[Item] = field(default_factory=set)
     risked: set[Hazard] = field(default_factory=set)
+    confirmed: set[Hazard] = field(default_factory=set)
+    suspected: set[Item] = field(default_factory=set)
+    feared: set[Item] = field(default_factory=set)
     proposals: dict[str, bool] = field(default_factory=dict)
 
     def accept(self, item: Item) -> None:
@@ -63,18 +69,33 @@ class Person:
         if item.hazard == UNKNOWN:
             self.risked |= self.limits.keys()
 
+    def confirm(self, item: Item) -> None:
+        self.accept(item)
+        self.feared.discard(item)
+        if item.hazard == UNKNOWN:
+            self.confirmed |= self.limits.keys()
+            self.suspected.discard(item)
+
+    def count(self, items: Collection[Item]) -> None:
+        """Note what a count makes of their doubts: a no to a suspected dish is a veto."""
+        before = self.suspected
+        self.suspected = {item for item in items if item.hazard == UNKNOWN and self.limits.keys() - self.confirmed}
+        self.feared |= {item for item in before | self.suspected if self.vote.get(item) == "no"}
+
     def rate(self, item: Item, answer: str, quoted: Collection[str]) -> None:
         """Record the person's answer on a rating card.
 
         A card waives no limit. A yes on it only settles the doubts about the entries that it `quoted`.
         """
         self.vote[item] = answer
+        self.feared.discard(item)
         if answer != "no" and item.hazard == UNKNOWN:
             self.risked |= {hazard for hazard, entry in self.limits.items() if entry in quoted}
 
     def drop_limit(self, hazard: Hazard) -> str:
         self.waived = {item for item in self.waived if item.hazard != hazard}
         self.risked.discard(hazard)
+        self.confirmed.discard(hazard)
         return self.limits.pop(hazard)
 
     def is_endangered_by(self, item: Item) -> bool:
@@ -85,7 +106,7 @@ class Person:
 
     def vetoes(self, item: Item) -> bool:
         cannot_come = item.is_time and self.vote.get(item) == "no"
-        return cannot_come or item in self.ruled_out or self.is_endangered_by(item)
+        return cannot_come or item in self.ruled_out | self.feared or self.is_endangered_by(item)
 
 
 @dataclass
@@ -106,6 +127,7 @@ class Group:
     def record_vote(self, uid: str, vote: dict[Item, str]) -> None:
         person = self.people[uid]
         person.vote = vote
+        person.feared -= vote.keys()
         for item, answer in vote.items():
             if answer != "no":
                 person.accept(item)
@@ -123,6 +145,8 @@ class Group:
                 person.vote[new] = "no"
             if old in person.ruled_out:
                 person.ruled_out.add(new)
+            if old in person.feared:
+                person.feared.add(new)
         for items in self.left_behind.values():
             if old in items:
                 items.add(new)

@@ -94,3 +94,11 @@ def test_a_reopened_room_learns_of_limits_that_came_while_it_was_closed() -> Non
         room.add_limit(who=1, which=2, confidential=False)
         room.reopen(stays_open=True)
         assert room.system.history.current.result.winner.label == "Risotto"
+
+
+def test_a_no_to_a_suspected_dish_stays_when_it_is_added_again() -> None:
+    with open_room("unknown dish", size=3) as room:
+        room.vote(who=0, ballot=("no", "no", "if_need_be"), twin_down=None)
+        room.replace(which=0, change="nothing")
+        room.vote_at_once(ballots=[("yes", "no", "if_need_be")], skipped=1)
+        assert room.system.history.current.result.winner.label == "Risotto"

@@ -27,7 +27,7 @@ class VoteIn(Schema):
     option: FreeText | None = Field(None, max_length=3_000, description="Gets 5 points; its rivals get at most 2.5.")
     scores: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=512)
     answers: dict[str, dict[str, BallotAnswer]] = Field(
-        {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0."
+        {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."
     )
     ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
     proposal: CardAnswer | None = Field(None, description="On the mediator's proposal. `cannot` is a veto.")

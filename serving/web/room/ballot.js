@@ -8,6 +8,8 @@ import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
 
 /** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice">} Paper */
 
+const IN_DOUBT = "May conflict with one of your limits. “No” rules it out.";
+
 /**
  * The twin's answers are filled in, but only what the person marks is read as their vote.
  * `show(paper, timezone)` may be called again: what they entered is kept, unless its option was edited.
@@ -51,7 +53,7 @@ export function createBallot(onChange) {
         "div",
         describeOption(row.option, timezone),
         isTwins && h("small.suggested", "From your twin"),
-        row.in_doubt && !row.answer && h("small.caution", "May conflict with one of your limits"),
+        row.in_doubt && h("small.caution", IN_DOUBT),
       ),
       renderMarks(name, findAnswer(issue, row) ?? row.suggested),
     );
@@ -68,7 +70,7 @@ export function createBallot(onChange) {
       { role: "radiogroup", "aria-label": title, oninput: ({ target }) => marked.set(id, target.value) },
       h("div", h("b", title), h("p.wording", { dir: "auto" }, wording)),
       renderMarks(id, findProposalAnswer(), RATINGS),
-      h("small", "“Cannot” rules it out."),
+      proposal.in_doubt ? h("small.caution", IN_DOUBT) : h("small", "“Cannot” rules it out."),
     );
   };
   /** @param {Api.BallotSection} section */

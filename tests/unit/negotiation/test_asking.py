@@ -217,14 +217,15 @@ async def test_yes_settles_only_the_doubts_on_its_card(rating: int, is_later: bo
     assert any(question.is_binding for question in questions) == is_asked
 
 
-async def test_no_to_a_row_that_quotes_a_limit_leaves_the_winner_provisional() -> None:
+async def test_no_to_a_row_that_quotes_a_limit_is_a_veto() -> None:
     poll = await Poll.open(ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None)
     cards = await list_cards(poll)
     await rate(poll, cards["ana"], zorblax="no", quux="yes")
     for person in ("ben", "cem"):
         await rate(poll, cards[person], zorblax="yes", quux="no")
-    result = await poll.read("ben")
-    assert (result.winner, result.result.provisional) == ("zorblax", True)
+    assert "“No” also rules out" in cards["ana"].text
+    assert "“No” also rules out" not in cards["ben"].text
+    assert list_ruled_out(await poll.read("ben")) == ["zorblax"]
 
 
 @pytest.mark.parametrize(
