@@ -26,7 +26,7 @@ type Ratings = Mapping[tuple[str, str], Rating]
 ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
 _DEFAULT_DAYS = 14
 _MAX_DAYS = 31
-_IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
+IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
 CLEAR_YES = 3.5
 """From this score, an answer is a yes rather than an "if need be"."""
 
@@ -37,7 +37,7 @@ class BallotRow(Value):
     option: Candidate
     answer: BallotAnswer | None = Field(description="What the person answered.")
     suggested: BallotAnswer | None = Field(description="What their twin would answer, if it knows.")
-    in_doubt: bool = Field(default=False, description=_IN_DOUBT)
+    in_doubt: bool = Field(default=False, description=IN_DOUBT)
 
     @property
     def is_blank(self) -> bool:
@@ -61,7 +61,7 @@ class BallotProposal(Value):
     label: str
     wording: str
     answer: CardAnswer | None = Field(description="What the person answered.")
-    in_doubt: bool = Field(default=False, description=_IN_DOUBT)
+    in_doubt: bool = Field(default=False, description=IN_DOUBT)
 
 
 class BallotForm:

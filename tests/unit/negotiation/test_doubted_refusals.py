@@ -3,10 +3,9 @@
 import pytest
 
 from negotiation.people.ballot_paper import BallotPaper
-from parley.issues.yes_no import YesNoIssue
 from parley.rooms.results import Result
 from parley.rooms.submissions import ProfileChanged
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 FANS = [ScriptedTwin(name, {"falafel": 5, "rice": 2, "yes": 5, "no": 0}) for name in ("ben", "cem", "dan")]
 UNSURE = ScriptedTwin("ana", unchecked=frozenset({"falafel", "yes"}))
@@ -69,8 +68,7 @@ async def test_no_is_only_a_taste_once_the_person_has_called_the_dish_possible()
 
 
 async def test_choosing_no_vetoes_a_suspected_yes() -> None:
-    [falafel] = make_candidates("falafel")
-    question = YesNoIssue(name="falafel", subject=falafel, candidates=make_candidates("yes", "no"))
+    question = {"name": "falafel", "kind": "yes_no"}
     harness = await open_room(issues=[question])
     await harness.submit(harness.paper.parse_vote("ana", "no", {}))
     assert name_winner(await harness.room(UNSURE, *FANS).run()) != "yes"
