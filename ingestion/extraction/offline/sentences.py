@@ -38,7 +38,10 @@ class _Part(NamedTuple):
 
 
 def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
-    """Return what a sentence plainly states, and whether that accounts for all of it."""
+    """Return what a sentence plainly states, and whether that accounts for all of it.
+
+    An opinion never does: its words are copied, and may hold a limit, as in "I think prawns could kill me".
+    """
     parts = _read_parts(sentence, context)
     stated = [finding for part in parts for finding in part.findings]
     if not stated or any(remarks.disowns_sentence(part.clause) for part in parts if not part.findings):
@@ -49,7 +52,8 @@ def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
         return Reading()  # The scope of one limit may be meant for the other too.
 
     standing = list(_select_standing(parts, context))
-    is_whole = standing == stated and all(part.findings for part in parts)
+    has_opinion = any(isinstance(finding.value, Opinion) for finding in stated)
+    is_whole = standing == stated and all(part.findings for part in parts) and not has_opinion
     return Reading(_drop_implied_diets(standing), is_whole)
 
 

@@ -54,9 +54,8 @@ _BEFORE_CONDITION = (
     r"(?:(?:strict|lifelong|committed|full time|electric|manual|powered|registered|legally|profoundly) )*"
 )
 _AFTER_CONDITION = r"(?: (?:user|bound|access\w*|disease|diet|food|meat|meals?|options?|venues?|hotel|room))*"
-CONDITION_NAME = re.compile(rf"\b(?:{'|'.join([*_DIETS.values(), *_ACCESS.values()])})\b")
-"""The name of a diet or an access need, in words that are joined by spaces."""
-_OWN_LIMIT = re.compile(rf"(?:{CONDITION_NAME.pattern}(?: user| diet| disease| only)?|allerg\w+|intoleran\w+)$")
+_CONDITION_NAMES = "|".join([*_DIETS.values(), *_ACCESS.values()])
+_OWN_LIMIT = re.compile(rf"\b(?:(?:{_CONDITION_NAMES})(?: user| diet| disease| only)?|allerg\w+|intoleran\w+)$")
 _CONDITION_VALUES = [
     *((pattern, Diet(name=name)) for name, pattern in _DIETS.items()),
     *((pattern, AccessNeed(need=need)) for need, pattern in _ACCESS.items()),

@@ -112,6 +112,7 @@ def test_short_form_does_not_overrule_an_llm() -> None:
         ("I'm vegan and I love jazz.", True),
         ("Between us, I'm vegan.", True),
         ("I'm allergic to nuts, and prawns put me in hospital.", False),
+        ("I think prawns could kill me.", False),
         ("I hate picnics because wasps could kill me.", False),
         ("I love jazz, but don't tell anyone that prawns nearly killed me.", False),
     ],
