@@ -199,7 +199,8 @@ class VolatileTwin:
             found[extracted.source].append(extracted)
 
         stated: list[NewEvent] = []
-        for number, text in enumerate(texts):
+        unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, (), now))  # to see what was left out
+        for number, text in enumerate(unblanked):
             statements = text.list_statements(found[number], claims)
             stated += hide_successors(statements, self.twin.memory.fold, now)
             stated += [text.build_event(statement, uploads[text.sha256]) for statement in statements]

@@ -5,7 +5,7 @@ diary entry, or in other words in a document of a later date. A corrected senten
 """
 
 from collections import ChainMap, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from ingestion.events.chunking import find_provenance
@@ -21,6 +21,7 @@ from parley.profile.unread import Unread
 from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
 
 _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else under another heading.
+_REMOVED_LIMIT = "[A sentence that I had removed. It may state an allergy or an access need.]"
 
 
 class ClaimHistory:
@@ -40,6 +41,7 @@ class ClaimHistory:
 
         self._silenced: dict[str, datetime] = {}
         self._newly_silenced: dict[str, datetime] = {}
+        self._removed_limits: dict[str, datetime] = {}  # the part of `_silenced` that is not left out unasked
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
 
@@ -77,11 +79,23 @@ class ClaimHistory:
         Its other statements are discarded, unless they were corrected before.
         """
         self._silenced |= dict.fromkeys(request.silenced, at)
+        self._removed_limits |= dict.fromkeys(self._list_removed_limits(request), at)
         for id in self._stated.keys() & request.ids:
             if self._stated[id].span:
                 self._corrected[id] = self._stated[id].replace(correction=Correction(change="not_me", at=at))
             elif id not in self._corrected:  # An edited message or a withdrawn post disowns no claim.
                 self._discarded.add(id)
+
+    def _list_removed_limits(self, request: Forgotten) -> Collection[str]:
+        """List the fingerprints of the sentences that were erased or forgotten, and may state a vital limit.
+
+        Unlike "not me", neither says that the limit is untrue.
+        """
+        if not request.ids:  # The statements are erased.
+            return () if request.is_harmless else request.silenced
+        forgotten = [self._stated[id] for id in self._stated.keys() & request.restorable]
+        vital = fingerprint_statements(statement for statement in forgotten if statement.is_vital)
+        return vital.intersection(request.silenced)
 
     def _index(self, stated: Statement, current: Statement) -> None:
         """Index the `current` form of a statement by the claim, sentences and keys with which it was first `stated`."""
@@ -100,9 +114,9 @@ class ClaimHistory:
         """Return the statements `found` in a file's text, adjusted to what the person has corrected or forgotten.
 
         A corrected sentence gives its earlier entries again. New sentences that repeat a removed claim are noted for
-        `build_silencing_events`.
+        `build_silencing_events`. An erased or forgotten allergy stays out, but brings a question.
         """
-        if not (found or self._by_sentence):
+        if not (found or self._by_sentence or self._removed_limits):
             return []
 
         sentences = locate_sentences(source.own_text, source.own_bytes[0])
@@ -114,6 +128,12 @@ class ClaimHistory:
             quoted = [place for place in sentences if place.start < extracted.end and extracted.start < place.end]
             if kept := self._settle_statement(extracted.statement, quoted, settled):
                 result.append(extracted.replace(statement=kept))
+
+        asked = fingerprint_statements(extracted.statement for extracted in result if extracted.statement.is_unread)
+        for sentence in sentences:
+            removed_at = self._removed_limits.get(sentence.fingerprint, NEVER)
+            if removed_at > since and sentence.fingerprint not in asked:
+                result.append(_ask_without_words(sentence, removed_at, source.written_at))
         return [self._hide_if_silenced(extracted) for extracted in result]
 
     def _settle_statement(
@@ -297,7 +317,7 @@ class ClaimHistory:
             return []
         key = f"silenced:{hash_parts(*sentences)}"
         at = max(self._newly_silenced.values())
-        return [build_event(self._author, key, at, Forgotten(silenced=tuple(sentences)))]
+        return [build_event(self._author, key, at, Forgotten(silenced=tuple(sentences), is_harmless=True))]
 
     def blank_text(self, text: str, written_at: datetime, dated_by: DatedBy) -> str:
         """Overwrite forgotten, erased and disowned sentences with spaces, so that byte offsets stay valid."""
@@ -346,6 +366,15 @@ def _ask_about(statement: Statement) -> Statement:
     """Turn a statement into an unread sentence, which the person is asked to enter or dismiss."""
     value = Unread(fingerprint=fingerprint_sentence(statement.quote), is_restated=True)
     return statement.replace(value=value, supersedes=())
+
+
+def _ask_without_words(sentence: LocatedSentence, removed_at: datetime, written_at: datetime) -> ExtractedStatement:
+    """Build the question about a removed sentence, without bringing its words back. It is asked once per removal."""
+    value = Unread(fingerprint=hash_parts(sentence.fingerprint, removed_at.timestamp()), is_restated=True)
+    statement = Statement(
+        value=value, quote=_REMOVED_LIMIT, origin="offline", stated_at=written_at, valid_from=written_at
+    )
+    return ExtractedStatement(statement=statement.make_private(), source=0, start=sentence.start, end=sentence.end)
 
 
 def _date_like(copy: Statement, original: Statement, latest: datetime) -> Statement:

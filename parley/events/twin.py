@@ -144,6 +144,7 @@ class Forgotten(Event):
         ids: The events that go.
         remainders: The parts of those events that stay.
         silenced: Fingerprints of sentences that stay in a file but are no longer used.
+        is_harmless: It only silences sentences, and leaving them out of a later file loses no allergy or access need.
         projects: The projects that may hold copies of those sentences.
         restorable: The `ids` that an undo brings back.
         copies: Entries that were written again without the forgotten words. An undo removes them.
@@ -156,6 +157,7 @@ class Forgotten(Event):
     ids: tuple[EventId, ...] = ()
     remainders: tuple[Remainder, ...] = ()
     silenced: tuple[str, ...] = ()
+    is_harmless: bool = False
     projects: tuple[str, ...] = ()
     restorable: tuple[EventId, ...] = ()
     copies: tuple[EventId, ...] = ()

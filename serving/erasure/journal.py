@@ -35,7 +35,7 @@ from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
 from parley.profile.entries import Statement
 from parley.profile.restrictions import Restrictions
-from parley.profile.withheld import fingerprint_texts
+from parley.profile.withheld import fingerprint_statements, fingerprint_texts
 from serving.erasure.dependents import (
     blank_answer,
     erase_answers,
@@ -65,7 +65,10 @@ _KEPT_OF_PERSON = (
 )
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
-_KEPT_AS_HASH = "A hash of each sentence and entry, so that it is left out if you import its file again."
+_KEPT_AS_HASH = (
+    "A hash of each sentence and entry, so that it is left out if you import its file again, "
+    "and whether to ask you then about a missing limit."
+)
 _KEPT_RESTRICTED = "A hash of each entry that you had restricted, so that it stays so if you import it again."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
@@ -405,12 +408,16 @@ class JournalErasure:
             if self._pending.holes:
                 stated = event.statement if isinstance(event, PreferenceStated) else None
                 around = (*stated.sentences, fingerprint_claim(stated)) if stated else ()
-                await self._silence(fingerprint_texts(quotes).union(around))
+                silenced = fingerprint_texts(quotes).union(around)
+                await self._silence(silenced, is_harmless=not _may_state_vital_limit(silenced, [origin, *found]))
 
-    async def _silence(self, sentences: Iterable[str]) -> None:
-        """Keep the sentences and claims with these fingerprints out of later imports."""
+    async def _silence(self, sentences: Iterable[str], *, is_harmless: bool) -> None:
+        """Keep the sentences and claims with these fingerprints out of later imports.
+
+        Unless that `is_harmless`, such an import asks the person whether a limit is missing.
+        """
         stream = twin_address(self._person)
-        event = Forgotten(silenced=tuple(sorted(sentences)))
+        event = Forgotten(silenced=tuple(sorted(sentences)), is_harmless=is_harmless)
         key = f"silenced:{self._rewrite.transaction_id}"
         await self._rewrite.append(NewEvent(stream=stream, key=key, occurred_at=self._now, event=event))
         self.remains.append(_KEPT_AS_HASH)
@@ -495,6 +502,13 @@ class JournalErasure:
             await rewrite.blank([str(stored.id) for stored in from_chat if not isinstance(stored.event, Forgotten)])
             for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
                 await rewrite.replace(earlier, earlier.event.replace(remainders=()))
+
+
+def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent]) -> bool:
+    """Return whether the events quote any of these fingerprints for an allergy or an access need, or as unread."""
+    statements = [stated.statement for stated in select_events(events, PreferenceStated)]
+    vital = [statement for statement in statements if statement.is_vital or statement.is_unread]
+    return not sentences.isdisjoint(fingerprint_statements(vital))
 
 
 def _get_title(event: Event) -> str:

@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
-from actors.profile.corrections import plan_correction
+from actors.profile.corrections import plan_correction, plan_dismissal
 from actors.profile.forms import Form
 from actors.twin import Twin
 from ingestion.connectors.calendars import build_snapshot
@@ -315,6 +315,45 @@ async def test_an_allergy_with_a_later_date_is_asked_about(ana: Member, change: 
     assert await ana.list_used() == ["Loves chess"]
     [question] = (await ana.twin.memory.profile()).unread
     assert "peanut" in question.quote
+
+
+@pytest.mark.parametrize(
+    ("change", "form", "words", "has_llm"),
+    [
+        ("erase", "dated", NUTS, False),
+        ("erase", "page", "Two peanuts put me in hospital.", True),
+        ("erase", "note", "Allergies:\n- peanuts", True),
+        ("forget", "note", NUTS, False),
+        ("forget", "note", NUTS, True),
+    ],
+)
+async def test_a_removed_allergy_brings_one_question_without_its_words(
+    ana: Member, change: str, form: str, words: str, has_llm: bool
+) -> None:
+    model = Reader(claim("allergy", "peanuts", "peanut")) if has_llm else None
+    await ana.upload("note", words, SAILING, model=model)
+    await ana.change("peanut", change)
+    await ana.upload(form, CHESS, words, model=model)
+
+    profile = await ana.twin.memory.profile()
+    [question] = profile.unread
+    assert question.is_restated
+    assert "peanut" not in profile.model_dump_json()
+
+    await ana.twin.memory.commit(
+        plan_dismissal(ana.twin.memory.fold, [question.id], "no", ana.wait()), new_transaction()
+    )
+    await ana.upload(form, CHESS, SAILING, words, model=model)
+    assert not (await ana.twin.memory.profile()).unread
+    assert await ana.list_used() == REST
+
+
+@pytest.mark.parametrize("change", ["erase", "forget"])
+async def test_a_removed_taste_brings_no_question(ana: Member, change: str) -> None:
+    await ana.upload("note", NUTS, SAILING)
+    await ana.change("sailing", change)
+    await ana.upload("dated", NUTS, SAILING, CHESS)
+    assert not (await ana.twin.memory.profile()).unread
 
 
 @pytest.mark.parametrize("change", REMOVALS)

@@ -204,3 +204,15 @@ def test_a_choice_gets_the_twins_ranking() -> None:
     assert unknown == "pizza (€12): I don't know what you think of this."
     assert worst.startswith("sushi (€30): ruled out.")
     assert "I love ramen." in [evidence.quote for evidence in answer.evidence]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_forgotten_allergy_that_is_stated_again_is_not_taken_for_safe() -> None:
+    ana = Twin("Ana", "I am allergic to peanuts. I love satay.")
+    ana.ask("Forget what I said about peanuts.")
+    ana.ask("1")
+    ana.confirm_limits()
+    ana.learn("I love chess. I am allergic to peanuts.")
+
+    assert [sentence.is_restated for sentence in ana.profile.unread] == [True]
+    assert "Provisional" in decide("Peanut satay or pizza?", [ana]).record
