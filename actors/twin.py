@@ -163,8 +163,9 @@ class Twin:
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         ids = {source.id for source in said}
         allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
+        read = [*answer.read, *(cited.id for cited in answer.evidence)]
         await self._log_briefing(
-            allowing.project, said, sent.sender, question=sent.content, answer=answer.text, read=answer.read
+            allowing.project, said, sent.sender, question=sent.content, answer=answer.text, read=read
         )
         return answer, changes
 
