@@ -53,6 +53,17 @@ def list_answers(client: ApiClient, room: str, person: str) -> dict[str, str]:
     return {row.option.label: row.answer for row in rows if row.answer}
 
 
+def test_a_member_sees_which_planner_asked(client: ApiClient, team: Team) -> None:
+    headers = {"Authorization": f"Bearer {team.tokens['planner']}"}
+    client.http.post(f"/projects/{team.id}/brief", json={}, headers=headers).raise_for_status()
+    asked = {"project": team.id, "question": "Grilled corn or soup?", "participants": [team.ana, team.ben]}
+    room = client.http.post("/rooms", json=asked, headers=headers).raise_for_status().json()
+    client.api.wait_for_room(room["room_id"])
+
+    log = [(logged.asked_by, logged.words.said) for logged in client.api.list_disclosures(team.ben)]
+    assert log == [("bot (a planner program)", ["I love grilled corn."])] * 2
+
+
 async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client: ApiClient, team: Team) -> None:
     from google import genai
 

@@ -38,6 +38,8 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     ".stack",
     h("h3", "What may it speak from?"),
     sources.element,
+    room &&
+      h("small", "“What you told your twin” also holds in your other rooms of this project, unless you untick it."),
     h("small", `${listeners} may hear what you allow. Any other source ${UNRELEASED}`),
   );
   const current = has_chosen ? mode : RECOMMENDED;

@@ -40,10 +40,12 @@ function renderItem(item, project) {
   const asker = asked_by && `${brief ? "asked" : "opened"} by ${asked_by}`;
   const others = !brief && audience_names.length > 0 && `with ${formatNames(audience_names)}`;
   const lacksWords = brief ? !words.said.length : !item.question; // They were erased, or 0.3.0 kept none.
+  const isSilent = lacksWords ? !named.length : !(words.said.length || words.quotable.length || words.has_hidden);
   return h(
     ".stack.disclosed",
     renderTitle(item),
     h("small", joinParts(formatDate(at), project, asker, others)),
+    isSilent && h("small", "It told the others nothing."),
     renderLines("It said", words.said),
     words.has_hidden && h("small", "It posted words that have since been withdrawn or hidden."),
     renderLines("The plan’s review may quote", words.quotable),

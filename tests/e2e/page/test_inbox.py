@@ -76,3 +76,23 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     assert client.api.list_notifications("joren").unread == 0
     client.http.delete("/people/isolde").raise_for_status()
     assert_problem(client.http.post(link), 404)
+
+
+def test_an_imported_source_is_asked_about_once(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    earlier = client.create_person("wanda-earlier")
+    client.upload(earlier, {"diary.md": "I love tea. I love jazz. I love chess. I love figs. I love rowing."})
+    export = client.http.get(f"/people/{earlier}/export").raise_for_status().content
+    uid = client.create_person("wanda-inbox")
+    client.http.post(f"/people/{uid}/import", files={"file": export}).raise_for_status()
+    client.create_project("wanda-club", uid)
+
+    tab.open_as(uid, f"{server.url}/#/inbox")
+    question = tab.page.get_by_role("group", name="Where may your twin speak")
+    expect(question).to_contain_text("and 2 more")
+    tab.check_layout("inbox-release")
+    tab.press("Save", question)
+
+    expect(question).to_have_count(0)
+    release = client.api.list_releases(uid)[-1]
+    assert release.has_chosen
+    assert not release.released_to

@@ -17,7 +17,14 @@ from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, server_environment, wait_for
+from tests.e2e.server import (
+    SINGLE_PROCESS,
+    RunningServer,
+    assert_problem,
+    running_server,
+    server_environment,
+    wait_for,
+)
 from tests.mail import MailServer, find_link, read_calendar
 
 MAX_RESULT_HEIGHT = 1_200  # pixels
@@ -337,6 +344,33 @@ class Organiser:
 @pytest.fixture
 def ana(shared: RunningServer, visit: Visitors) -> Organiser:
     return Organiser(shared, visit())
+
+
+def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(ana: Organiser, visit: Visitors, tab: Tab) -> None:
+    http = visit()
+    uid = ana.invite(http, "Gus")
+    upload = http.post("/upload", data={"person": uid}, files={"files": ("diary.md", b"I love sushi.")}).json()
+    wait_for(lambda: http.get(f"/uploads/{upload['upload_id']}").json()["done"], "the file is read")
+    tab.page.context.add_cookies(
+        [{"name": name, "value": value, "url": str(http.base_url)} for name, value in http.cookies.items()]
+    )
+    tab.page.goto(str(http.base_url.join(f"/#{ana.room}")))
+    choice = tab.page.get_by_role("group", name="diary.md").get_by_label("Allow in this room")
+
+    tab.follow("Let your twin speak for you")
+    choice.check()
+    tab.check_layout("guest-choice")
+    tab.press("Continue")
+    expect(tab.page.locator(".debate")).to_contain_text("I love sushi.")
+
+    tab.follow("My twin")
+    tab.unfold("What your twin said")
+    tab.expect_text("opened by Ana")
+    tab.check_layout("guest-log")
+    tab.press("Change", tab.item("“Pizza or sushi?”"))
+    choice.uncheck()
+    tab.press("Save")
+    wait_for(lambda: "I love sushi." not in ana.http.get(ana.room).text, "the position is hidden")
 
 
 def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors) -> None:

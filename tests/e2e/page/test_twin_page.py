@@ -27,6 +27,7 @@ def measure_height(tab: Tab) -> int:
 
 def import_files(tab: Tab, files: list[Path]) -> None:
     tab.press("Give it a file")
+    tab.expect_text("Choose files")  # The outgoing view has a hidden picker too.
     tab.page.get_by_label("Choose files").set_input_files(files)
     tab.check_layout("upload")
     tab.press("Upload")
