@@ -10,7 +10,7 @@ import { checkbox, fold, form, openDialog, submitButton, toast } from "../lib/wi
  * @typedef {{ source: string, project: string, isReleased: boolean }} Change
  */
 
-export const WHERE = "Where may your twin speak from it?";
+export const WHERE = "Where may your twin speak from this?";
 export const LISTENERS = "members, planners and guests";
 export const UNRELEASED =
   "still counts in your sealed ballots, and the mediator, an AI, may be told its limits and relevant wishes in confidence, without your reasons.";
@@ -161,5 +161,5 @@ export const renderReleaseField = (projects) =>
     h("legend", WHERE),
     projects.map(({ id, title }) => checkbox(title, { name: "release_to", value: id })),
     h("small", EFFECT),
-    h("small", "You can also choose later, once you see what it could say."),
+    h("small", "You can also choose later. What you allowed for an earlier version of a file still holds."),
   );
