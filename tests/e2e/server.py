@@ -249,6 +249,7 @@ class ApiClient:
 
     def reopen(self, room: str) -> dict[str, Any]:
         """Reopen a room, and return it once it has been counted again."""
+        self.wait_for_projections()  # A profile change that is followed up only now would ask for a second count.
         assert_accepted(self.http.post(f"/rooms/{room}/reopen"))
         self.api.wait_for_result(room)
         return self.room(room)

@@ -53,6 +53,7 @@ def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient)
 def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
     people = create_group(client, "summer", *["I love Disneyland."] * 2)
     note = add(client, "summer", text="Our budget is now £2000 at most.")
+    client.wait_for_projections()  # A check that ran after the vote would see that it has moved the twin's scores.
     room = client.decide("summer", TRIP, people, wait_for_people=True)
     client.api.cast_vote(room["room_id"], people[0], scores={"Disneyland Paris": 5, "cottage in Cornwall": 3})
     client.api.wait_for_room(room["room_id"])

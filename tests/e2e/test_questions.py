@@ -123,10 +123,9 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     room = client.decide(project, "Review: 4 March 2027 10:00 or 5 March 2027 10:00?", people)["room_id"]
     [question] = client.api.list_questions(ana, room=room)
     assert "over a year ago" in question.text
-    rounds = len(client.room(room)["progress"]["rounds"])
     client.api.answer_question(ana, question=question.id, answer=words)
-    wait_for(lambda: len(client.room(room)["progress"]["rounds"]) > rounds, "the answer is counted")
-    client.wait_for_result(room)
+    client.wait_for_projections()
+    client.api.wait_for_result(room)
     assert "unknown" not in list_kinds(client, ana)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
