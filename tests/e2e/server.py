@@ -1,4 +1,4 @@
-"""A real server for tests, started by its command and used over HTTP."""
+"""A real server for tests, used over HTTP."""
 
 import json
 import os
@@ -19,9 +19,11 @@ from pydantic import TypeAdapter
 from parley.client import Client, Timeouts
 from parley.client.calls import ServerEvent
 from parley.profile.values import ProfileValue
-from parley.settings import REPOSITORY
+from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from scenarios.demo.consent import opt_in
+from serving.runtime.lifecycle import stop_server
+from tests.e2e.forked_server import CAN_FORK, fork_server
 from tests.sse import parse_events
 
 JUNE = "2026-06-01T09:00:00+01:00"
@@ -83,15 +85,24 @@ class RunningServer:
 @contextmanager
 def running_server(state: Path, now: str = JUNE, **settings: str) -> Generator[RunningServer]:
     """Run a server for the duration of the block. `settings` are environment variables."""
+    environment = server_environment(state, now, settings)
     try:
-        yield start_server(state, now, **settings)
+        if CAN_FORK and SINGLE_PROCESS.items() <= environment.items():
+            server = fork_server(Settings(state=state), environment)
+            yield RunningServer(state, server.url, server.identity.pid, now)
+        else:
+            yield start_server(state, now, **settings)
     finally:
-        _run_command("stop", server_environment(state, now, settings))
+        stop_server(Settings(state=state))
 
 
 def start_server(state: Path, now: str = JUNE, **settings: str) -> RunningServer:
-    """Start or find the server of a state folder. The caller must stop it."""
-    _run_command("serve", server_environment(state, now, settings))
+    """Start or find the server of a state folder with `parley serve`. The caller must stop it."""
+    command = [sys.executable, "-m", "serving", "serve"]
+    environment = server_environment(state, now, settings)
+    result = subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)
+    assert result.returncode == 0, f"`parley serve` failed: {result.stderr or result.stdout}"
+
     info = json.loads((state / "server.json").read_text())
     return RunningServer(state, info["url"], info["pid"], now)
 
@@ -103,13 +114,6 @@ def server_environment(state: Path, now: str, settings: Mapping[str, str]) -> di
     if os.environ.get("PARLEY_TEST_RAY") == "0":  # faster during development
         inherited |= SINGLE_PROCESS
     return inherited | {"PARLEY_STATE": str(state), "PARLEY_NOW": now, "PARLEY_SERVE__PORT": "0", **settings}
-
-
-def _run_command(command: str, environment: Mapping[str, str]) -> None:
-    result = subprocess.run(
-        [sys.executable, "-m", "serving", command], cwd=REPOSITORY, env=environment, capture_output=True, text=True
-    )
-    assert result.returncode == 0, f"`serving {command}` failed: {result.stderr or result.stdout}"
 
 
 def summarise_entry(entry: dict[str, Any]) -> str:
