@@ -73,8 +73,7 @@ def run(bench: Bench, progress: Progress) -> Result:
         file.write_text("".join(json.dumps(result) + "\n" for result in results))
     figures: dict[str, Figures] = {}
     for group in groups:
-        figures[group] = _summarise([result for result in results if result["group"] == group])
-    figures["overall"] = _count_failures(results)
+        figures[group] = _summarise(group, [result for result in results if result["group"] == group])
     return figures, {}
 
 
@@ -144,18 +143,15 @@ def classify_result(result: Mapping[str, Any], option: str) -> str:
     return "vetoed" if option in result["ruled_out"] else "outvoted"
 
 
-def _count_failures(results: Sequence[Mapping[str, Any]]) -> Figures:
-    """Count the limits that lost without a warning, the false vetoes, and the rooms still unread once confirmed."""
-    impossible = [result["outcome"] for result in results if result["group"] != "harmless"]
-    harmless = [result["outcome"] for result in results if result["group"] == "harmless"]
-    return {
-        "lost_without_warning": impossible.count("firm"),
-        "false_vetoes": harmless.count("vetoed"),
-        "unread_after_confirmation": sum(result["stays_unread"] for result in results),
-    }
-
-
-def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:
-    """Count the cases, each outcome, and the cases in which the LLM failed."""
+def _summarise(group: Group, results: Sequence[Mapping[str, Any]]) -> Figures:
+    """Count a group's cases, each outcome, and each kind of failure."""
     counts = {outcome: sum(result["outcome"] == outcome for result in results) for outcome in _OUTCOMES}
-    return {"cases": len(results), **counts, "llm_failures": sum(result["llm_failed"] for result in results)}
+    is_harmless = group == "harmless"
+    return {
+        "cases": len(results),
+        **counts,
+        "lost_without_warning": 0 if is_harmless else counts["firm"],
+        "false_vetoes": counts["vetoed"] if is_harmless else 0,
+        "unread_after_confirmation": sum(result["stays_unread"] for result in results),
+        "llm_failures": sum(result["llm_failed"] for result in results),
+    }
