@@ -97,7 +97,8 @@ class OfflineAnswerGenerator:
 
         reply = await _rank_options(asked or message, request) or await self._look_up(question, request)
         if reply:
-            reply = reply.replace(may_state_more=not _is_plain(asked or message))
+            is_plain = asks_for_decision(question) or _is_plain(asked or message)
+            reply = reply.replace(may_state_more=not is_plain)
             is_statement = is_statement and bool(asked)
         elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded):
             return Reply(kind="recorded", is_statement=is_statement)
