@@ -104,7 +104,7 @@ class OfflineAnswerGenerator:
             return Reply(kind="recorded", is_statement=is_statement)
         else:
             found = await self._search(question, request)
-            reply = found.replace(may_state_more=True)
+            reply = found.replace(may_state_more=not has_form(question, *_LIMIT_FORMS))
 
         if request.profile.has_unread and has_form(question, *_LIMIT_FORMS):
             reply = reply.replace(text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
