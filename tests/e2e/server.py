@@ -226,6 +226,16 @@ class ApiClient:
     def wait_for_projections(self) -> None:
         wait_for(lambda: self.api.get_health().lag.rows == 0, "the projections catch up")
 
+    def wait_for_jobs(self) -> None:
+        """Wait for the projections, and then for all jobs that are due. With an LLM, rooms are checked in jobs."""
+
+        def is_idle() -> bool:
+            jobs = self.api.get_jobs()
+            return jobs.waiting + jobs.running == 0
+
+        self.wait_for_projections()
+        wait_for(is_idle, "the jobs end")
+
     def wait_for_entities(self, person: str) -> None:
         """Wait until the named entities in a person's texts are extracted and projected."""
         wait_for(

@@ -82,6 +82,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
         state = wait_for_count(client, room)
     wait_for(lambda: len(list_invitations()) > 1, "the new decision is mailed")
     assert list_invitations() == [("CONFIRMED", "pizza"), ("CONFIRMED", "sushi")]
+    client.wait_for_projections()
     assert not list_notices(client, ana)
 
 

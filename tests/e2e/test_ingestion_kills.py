@@ -28,6 +28,7 @@ NOTES = 24
 EVENTS = 20
 TWEETS = 16
 ITEMS = 3 * MESSAGES + NOTES + EVENTS + TWEETS
+ITEM_KINDS = ["item_imported", "chunk_imported", "appointment_imported"]
 TIMEOUT_S = 600.0
 """Far more than it takes: only a hanging server times out."""
 
@@ -149,23 +150,22 @@ def killed(ingestion_env: IngestionEnv, earlier_dead_letters: int) -> RunningSer
     """The server after it was killed with its stores in mid-import, restarted, and finished the import."""
     client = ingestion_env.client
     upload_first_version(client)
-    upload = assert_accepted(client.post_upload(PERSON, make_files()))["upload_id"]
-    wait_for(lambda: count_journaled(client) > 0.4 * ITEMS, "a good part of it is read", TIMEOUT_S)
-    ingestion_env.server.kill_all()
+    with stores.stall_events(ingestion_env.server, f"twin/{PERSON}", ITEM_KINDS, ITEMS - 10):  # or it might finish
+        upload = assert_accepted(client.post_upload(PERSON, make_files()))["upload_id"]
+        wait_for(lambda: count_journaled(client) > 0.4 * ITEMS, "a good part of it is read", TIMEOUT_S)
+        ingestion_env.server.kill_all()
     try:
         read = [kind for _, kind, _, _ in read_journal(ingestion_env.server).values()]  # what had been committed
     finally:
         ingestion_env.restart()
-    assert 0.3 * ITEMS < sum(map(read.count, ("item_imported", "chunk_imported", "appointment_imported"))) < ITEMS, (
-        "it was killed in mid-import"
-    )
+    assert 0.3 * ITEMS < sum(map(read.count, ITEM_KINDS)) < ITEMS, "it was killed in mid-import"
     wait_for_import(client, upload)
     return ingestion_env.server
 
 
 def test_import_has_the_expected_size(killed: RunningServer) -> None:
     kinds = [kind for _, kind, _, _ in read_journal(killed).values()]
-    assert kinds.count("item_imported") + kinds.count("chunk_imported") + kinds.count("appointment_imported") >= ITEMS
+    assert sum(map(kinds.count, ITEM_KINDS)) >= ITEMS
     assert kinds.count("preference_stated") > 40
     assert kinds.count("entities_found") > 100
     assert kinds.count("retracted") == 1

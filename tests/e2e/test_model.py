@@ -73,6 +73,12 @@ def client(model_server: RunningServer) -> Iterator[ApiClient]:
     client.http.close()
 
 
+@pytest.fixture(autouse=True)
+def finish_earlier_jobs(client: ApiClient) -> None:
+    """Keep the background work of one test out of the LLM calls that the next one counts."""
+    client.wait_for_jobs()
+
+
 def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: ApiClient, collector: HttpServer) -> None:
     trace = "ab" * 16
     asked = {"message": "Do you love sushi?", "session_id": "traced"}
@@ -161,10 +167,12 @@ def test_llm_mediator_ends_a_deadlock_with_one_ballot_and_one_check_per_twin(
     client.create_group("stuck", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
     client.opt_in("ana-stuck", "stuck")
     issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
+    client.wait_for_jobs()
     start = len(endpoint.requests)
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
     assert (get_winner(state), state["status"]) == ("Sushi", "closed")
     assert "Something fresh, please." in [message["text"] for message in state["conversation"]]
+    client.wait_for_jobs()
     asked = [request.schema_name for request in endpoint.requests[start:]]
     assert [asked.count(schema) for schema in ("Judgements", "MediatorText", "CheckedText")] == [2, 1, 2]
 
@@ -242,6 +250,7 @@ def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelE
     assert "Your daily LLM budget" in answer["answer"]
     assert len(endpoint.requests) == asked
     assert client.ask("ben-dinner", "Hungry?")["kind"] != "unanswered"
+    client.api.erase_person("ida-thrift")  # or the job that reads her message would be retried without a pause
 
 
 def test_during_an_outage_chat_searches_and_a_room_waits(client: ApiClient, model: Model) -> None:
