@@ -17,6 +17,8 @@ from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.mail import MailServer
 
+RUNTIME = {} if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
+"""For servers whose tests pass either way: one process, unless PARLEY_TEST_RAY is 1."""
 NO_ENTITIES = {"PARLEY_INGESTION__ENTITIES": "false"}
 """Entity extraction only costs time outside the ingestion tests."""
 NO_COMPACTION = {"PARLEY_ERASURE__REWRITE_AFTER_S": "86400"}
@@ -32,9 +34,8 @@ def mail() -> Iterator[MailServer]:
 
 @pytest.fixture(scope="session")
 def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
-    """The server for tests of the API and the page. It runs in one process unless PARLEY_TEST_RAY is 1."""
-    runtime = {} if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
-    settings = runtime | NO_ENTITIES | NO_COMPACTION | mail.env
+    """The server for tests of the API and the page."""
+    settings = RUNTIME | NO_ENTITIES | NO_COMPACTION | mail.env
     settings |= {"PARLEY_ROOM__VOTING_RULES": "examples.studies.nash:nash_product"}
     with (
         google_api({"primary": Calendar("Main")}) as google,

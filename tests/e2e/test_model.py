@@ -1,19 +1,16 @@
-"""A server on Ray with an LLM: a scripted OpenAI-compatible endpoint, called over HTTP."""
+"""A server with an LLM: a scripted OpenAI-compatible endpoint. test_twin_actors.py has what differs on Ray."""
 
-import os
-import signal
 from collections.abc import Iterator
 from io import BytesIO
 from typing import Any
 from zipfile import ZipFile
 
 import pytest
-from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from evals.temporary_server import wait_until
 from parley.client.models import CompletionMessage
 from tests.e2e import stores
-from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.conftest import NO_ENTITIES, RUNTIME
 from tests.e2e.server import (
     ApiClient,
     RunningServer,
@@ -24,7 +21,6 @@ from tests.e2e.server import (
     wait_for,
 )
 from tests.e2e.sushi_model import BUDGET, LIKES_SUSHI, NO_RAW_FISH, VALUE, Model
-from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ModelEndpoint
 
 
@@ -40,24 +36,15 @@ def endpoint(model: Model) -> Iterator[ModelEndpoint]:
 
 
 @pytest.fixture(scope="module")
-def collector() -> Iterator[HttpServer]:
-    with HttpServer(lambda _: Answer(media_type="application/x-protobuf")) as collector:
-        yield collector
-
-
-@pytest.fixture(scope="module")
-def model_server(
-    endpoint: ModelEndpoint, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[RunningServer]:
+def model_server(endpoint: ModelEndpoint, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
     """A server that uses the scripted endpoint."""
     settings = {
         "OPENAI_BASE_URL": endpoint.base_url,
-        "OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url,
-        "OTEL_BSP_SCHEDULE_DELAY": "200",
         "OPENAI_API_KEY": "sk-scripted",
         "PARLEY_MODEL__RETRIES": "0",
         "PARLEY_PAUSE_SCALE": "0",
         "PARLEY_MODEL__TOKENS_PER_DAY": str(BUDGET),
+        **RUNTIME,
         **NO_ENTITIES,
     }
     with running_server(tmp_path_factory.mktemp("model"), **settings) as server:
@@ -77,25 +64,6 @@ def client(model_server: RunningServer) -> Iterator[ApiClient]:
 def finish_earlier_jobs(client: ApiClient) -> None:
     """Keep the background work of one test out of the LLM calls that the next one counts."""
     client.wait_for_jobs()
-
-
-def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: ApiClient, collector: HttpServer) -> None:
-    trace = "ab" * 16
-    asked = {"message": "Do you love sushi?", "session_id": "traced"}
-    client.http.post("/twin/ana-dinner/chat", json=asked, headers={"traceparent": f"00-{trace}-{'c' * 16}-01"})
-
-    def parents() -> dict[str, str | None]:
-        batches = [
-            ExportTraceServiceRequest.FromString(request.body).resource_spans[0] for request in collector.requests
-        ]
-        spans = [span for batch in batches for span in batch.scope_spans[0].spans if span.trace_id.hex() == trace]
-        names = {span.span_id: span.name for span in spans}
-        return {span.name: names.get(span.parent_span_id) for span in spans}
-
-    wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat gpt-6-luna"), "twin.reply")
-    wanted["twin.reply"] = "POST /twin/{uid}/chat"
-    wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
-    assert not any(word in request.body for request in collector.requests for word in (b"sushi", b"ana-dinner"))
 
 
 def test_shared_document_binds_a_room_without_another_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
@@ -322,17 +290,3 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
     wait_for(lambda: VALUE in str(client.profile(ana)["summary"]), "the account is written again")
     [written] = client.api.get_profile(ana).summary.account
     assert VALUE not in str(client.api.correct_summary(ana, remove=written.id).summary)
-
-
-def test_a_killed_twin_returns_with_its_memory_and_its_answers(client: ApiClient, model_server: RunningServer) -> None:
-    message = {"session_id": "killed", "message_id": "m1"}
-    answer = client.ask("ana-dinner", "Do you love sushi?", **message)
-    entries = client.list_preferences("ana-dinner")
-    hosts = model_server.descendants("ray::TwinHost")
-    assert hosts
-    for pid in hosts:
-        os.kill(pid, signal.SIGKILL)
-
-    assert client.ask("ana-dinner", "Do you love sushi?", **message) == answer
-    assert client.list_preferences("ana-dinner") == entries
-    assert set(model_server.descendants("ray::TwinHost")).isdisjoint(hosts)

@@ -9,12 +9,14 @@ from typing import override
 
 import psutil
 import pytest
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from scenarios.demo.command import list_twin_actors
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
 from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
 from tests.e2e.sushi_model import LIKES_SUSHI, Model
+from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
 
 ANA = "ana-dinner"
@@ -45,9 +47,18 @@ def model() -> Iterator[PausedModel]:
 
 
 @pytest.fixture(scope="module")
-def actor_server(model: PausedModel, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+def collector() -> Iterator[HttpServer]:
+    with HttpServer(lambda _: Answer(media_type="application/x-protobuf")) as collector:
+        yield collector
+
+
+@pytest.fixture(scope="module")
+def actor_server(
+    model: PausedModel, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[RunningServer]:
     settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_IDLE_S": "10", **NO_ENTITIES, **NO_COMPACTION}
     settings |= {"OPENAI_BASE_URL": model.base_url, "OPENAI_API_KEY": "sk-scripted"}
+    settings |= {"OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url, "OTEL_BSP_SCHEDULE_DELAY": "200"}
     with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
         yield server
 
@@ -95,6 +106,31 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
         assert len(api.api.get_proposal_status(state["config"]["proposal"]["id"], person=person).votes) == 1
 
 
+def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiClient, collector: HttpServer) -> None:
+    trace = "ab" * 16
+    asked = {"message": "Do you love sushi?", "session_id": "traced"}
+    api.http.post("/twin/ana-dinner/chat", json=asked, headers={"traceparent": f"00-{trace}-{'c' * 16}-01"})
+
+    def parents() -> dict[str, str | None]:
+        batches = [
+            ExportTraceServiceRequest.FromString(request.body).resource_spans[0] for request in collector.requests
+        ]
+        spans = [span for batch in batches for span in batch.scope_spans[0].spans if span.trace_id.hex() == trace]
+        names = {span.span_id: span.name for span in spans}
+        return {span.name: names.get(span.parent_span_id) for span in spans}
+
+    wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat gpt-6-luna"), "twin.reply")
+    wanted["twin.reply"] = "POST /twin/{uid}/chat"
+    wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
+    assert not any(word in request.body for request in collector.requests for word in (b"sushi", b"ana-dinner"))
+
+
+def test_an_answers_tokens_and_cost_cross_the_processes(api: ApiClient) -> None:
+    *tokens, done = api.stream_chat(ANA, "What do you like to eat?")
+    assert "Sushi, always" in "".join(token.json["text"] for token in tokens)
+    assert done.json["cost"]["calls"] == 2  # the answer and the extraction
+
+
 def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
     wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
     answer = api.ask(ANA, "Do you love sushi?")
@@ -103,9 +139,12 @@ def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, 
 
 
 def test_actors_end_with_their_host_and_the_next_one_starts_them(api: ApiClient, actor_server: RunningServer) -> None:
+    message = {"session_id": "killed", "message_id": "m1"}
+    answer = api.ask(ANA, "Do you love sushi?", **message)
     entries = api.list_preferences(ANA)
     actors = actor_server.descendants("ray::TwinActor")
     [host] = actor_server.descendants("ray::TwinHost")
     os.kill(host, signal.SIGKILL)
+    assert api.ask(ANA, "Do you love sushi?", **message) == answer
     assert api.list_preferences(ANA) == entries
     wait_for(lambda: set(actors).isdisjoint(actor_server.descendants("ray::TwinActor")), "the old actors have ended")
