@@ -1,7 +1,8 @@
 """A server in this process whose counts do not depend on timing.
 
 Nothing polls, and no calls are batched. A room runs inside the request that starts it, and each other worker runs
-afterwards, alone, if it has work. The stores, the API and the workers are the real ones.
+afterwards, alone, if it has work. The stores, the API and the workers are the real ones. The
+sentence encoder is not, because it would take a third of the time and sends no queries.
 """
 
 import asyncio
@@ -14,11 +15,12 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Generator, Mapping
 from contextlib import ExitStack, contextmanager
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, override
 from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own timers
 
+import numpy as np
 import uvicorn
 
 from actors.runtime import Actor, get_actor
@@ -26,6 +28,7 @@ from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
+from memory.encoders.embedding import FloatArray
 from negotiation.journal import RoomJournal
 from parley.settings import load_settings
 from serving.app import create_app
@@ -52,6 +55,7 @@ DELETE FROM procrastinate_jobs WHERE id = (
 """
 _WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
 _MAX_STEPS = 500
+_DIMENSION = 384
 _NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "ANTHROPIC_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 # These depend on time: the check for a new LLM, the histogram of latencies, and the upkeep of connections.
 _TIMED_STATEMENT = re.compile(r"llm_connection|request_counts|count_requests|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
@@ -142,6 +146,16 @@ def _count_scanned_rows(plan: dict[str, Any]) -> float:
     return rows
 
 
+def _encode_tokens(rows: list[list[int]]) -> list[FloatArray]:
+    """Stand in for the encoder: each token has a fixed vector, so texts are similar if they share tokens."""
+    return [np.stack([_draw_vector(token) for token in row]) for row in rows]
+
+
+@cache
+def _draw_vector(seed: int) -> FloatArray:
+    return np.random.default_rng(seed).standard_normal(_DIMENSION, dtype=np.float32)
+
+
 def _build_environment() -> dict[str, str]:
     """Return this process's environment without Parley's settings and without an LLM."""
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_NOT_INHERITED)}  # noqa: TID251
@@ -184,6 +198,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "actors.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
+            "memory.encoders.embedding.LocalEmbedder._forward": staticmethod(_encode_tokens),
             "parley.system.concurrency.BATCH_SIZE": 1,
         }
         for target, replacement in replacements.items():
