@@ -34,6 +34,7 @@ SINGLE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
 """The same routes, twins, rooms and stores without Ray: for tests that are not about processes."""
 
 _DEADLINE_S = 90.0
+_TLS = httpx.create_ssl_context()  # or each client would load all root certificates again
 _NOT_INHERITED = ("PARLEY_", "OPENAI_", "ANTHROPIC_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 
@@ -135,7 +136,8 @@ class ApiClient:
 
     @classmethod
     def at(cls, url: str, token: str | None = None) -> Self:
-        return cls(Client(url, token=token, timeouts=Timeouts(_DEADLINE_S, _DEADLINE_S, pause_s=0.1)))
+        timeouts = Timeouts(_DEADLINE_S, _DEADLINE_S, pause_s=0.1)
+        return cls(Client(url, token=token, timeouts=timeouts, verify=_TLS))
 
     @property
     def http(self) -> httpx.Client:

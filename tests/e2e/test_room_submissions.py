@@ -3,8 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from evals.temporary_server import wait_until
-from tests.e2e.server import ApiClient, assert_problem, find_time, make_options
+from tests.e2e.server import ApiClient, assert_problem, find_time, make_options, wait_for
 
 DINNER = "What do we eat: sushi, pizza or burgers?"
 
@@ -19,7 +18,7 @@ def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: i
         state = client.room(room)
         return state if state["phase"] == phase and len(state["progress"]["rounds"]) >= results else None
 
-    return wait_until(check, f"the room is in the phase {phase}", 0.05)
+    return wait_for(check, f"the room is in the phase {phase}")
 
 
 def wait_for_recount(client: ApiClient, room: str) -> dict[str, Any]:
@@ -128,7 +127,7 @@ def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(cl
     assert client.api.list_open_proposals(project="patient")
     assert_problem(client.http.patch(f"/rooms/{room}", json={"closes_at": now.isoformat()}), 422)
     client.api.change_room(room, closes_at=now + timedelta(seconds=1))  # the server's clock is fixed
-    wait_until(lambda: client.room(room)["progress"]["closed_by"] == "deadline", "the deadline closes the room", 0.05)
+    wait_for(lambda: client.room(room)["progress"]["closed_by"] == "deadline", "the deadline closes the room")
 
 
 def test_idempotency_key_returns_the_same_room(client: ApiClient) -> None:

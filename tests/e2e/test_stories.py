@@ -6,13 +6,13 @@ from pathlib import Path
 import pytest
 from rich.console import Console
 
-from evals.temporary_server import temporary_server
 from parley.client import Client
 from parley.client.models import RoomState
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
-from tests.e2e.server import RunningServer
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 
 
@@ -62,8 +62,13 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
 
 
-def test_the_dating_profile_shows_positions_and_the_mediators_text(tmp_path: Path) -> None:
-    with AgreeableEndpoint() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
+def test_the_dating_profile_shows_positions_and_the_mediators_text(
+    tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
+) -> None:
+    with (
+        AgreeableEndpoint() as llm,
+        running_server(tmp_path_factory.mktemp("dating"), **llm.environment, **SINGLE_PROCESS, **NO_ENTITIES) as server,
+    ):
         _, printed = run_and_check("dating-profile", server.url, tmp_path)
     assert printed.count(POSITION) == printed.count("Rates the result") == 4
     assert DECISION in printed

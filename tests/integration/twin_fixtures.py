@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
@@ -30,6 +31,7 @@ from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
 from serving.projection.projector import Projector, ProjectorDependencies
+from tests.encoders import RememberingEmbedder
 
 NOW = "2026-06-01T09:00:00+00:00"
 
@@ -153,7 +155,8 @@ async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncItera
     stores = StoreSettings(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
     settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
-    memory_store, graph, embedder = await build_stores(settings)
+    with patch("memory.encoders.embedding.LocalEmbedder", RememberingEmbedder):  # Erasures empty the usual cache.
+        memory_store, graph, embedder = await build_stores(settings)
     assert isinstance(memory_store, Mem0Store)
     assert isinstance(graph, GraphitiGraph)
     try:
