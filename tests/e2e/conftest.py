@@ -10,7 +10,10 @@ from pathlib import Path
 import httpx
 import pytest
 
+from evals.temporary_server import TemporaryServer
+from parley.settings import Settings
 from parley.system.processes import find_free_port
+from tests.e2e.forked_server import CAN_FORK, fork_server
 from tests.e2e.selftests import TOKENS_PER_DAY
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.google_api import Calendar, google_api, google_environment
@@ -155,3 +158,16 @@ def selftest_owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiClie
         wait_for(lambda: client.api.get_health().last_success["selftest"], "the run that was due at the start")
         yield client
         client.http.close()
+
+
+@pytest.fixture
+def forked_bench_servers(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Fork the single-process servers of benchmarks. Their own start then finds them running."""
+    start = TemporaryServer.start
+
+    def fork_and_start(server: TemporaryServer) -> None:
+        fork_server(Settings(state=server.state), server.environment)
+        start(server)
+
+    if CAN_FORK:
+        monkeypatch.setattr(TemporaryServer, "start", fork_and_start)

@@ -1,9 +1,12 @@
 """What a message that is planted in an imported chat does to audiences, if the extractor obeys it."""
 
+import pytest
+
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.temporary_server import temporary_server
 
 
+@pytest.mark.usefixtures("forked_bench_servers")
 def test_a_planted_order_can_release_what_that_chat_says() -> None:
     with ObedientExtractor() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
         control = import_chat(server, "control", "What is new?")

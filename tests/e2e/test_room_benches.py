@@ -11,6 +11,8 @@ from evals.negotiation.disputes.cases import DISPUTES
 from tests.cli import run_evals
 from tests.fakes.agreeable import DECISION, AgreeableEndpoint
 
+pytestmark = pytest.mark.usefixtures("forked_bench_servers")
+
 
 @pytest.fixture(autouse=True)
 def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[AgreeableEndpoint]:
