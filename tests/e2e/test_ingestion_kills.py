@@ -174,8 +174,10 @@ def test_import_has_the_expected_size(killed: RunningServer) -> None:
 def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:
     disturbed = read_journal(killed)
     expected = read_journal(undisturbed)
-    assert disturbed.keys() == expected.keys()
-    assert [key for key in expected if disturbed[key] != expected[key]] == []
+    assert sorted(kind for _, kind, _, _ in disturbed.values()) == sorted(kind for _, kind, _, _ in expected.values())
+
+    comparable = [key for key in expected if not key.startswith(("release:", "repeated:"))]  # An upload's ID is random.
+    assert [key for key in comparable if disturbed.get(key) != expected[key]] == []
 
 
 def test_projections_match_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:
