@@ -32,12 +32,12 @@ class UnreadState(BaseModel):
     Attributes:
         offline: What was read without an LLM: each file that was not wholly understood, and the first such message.
         failed: The `Unread` statements. Each counts until it is retracted, as when the LLM reads its text after all.
-        confirmed: The IDs of the sources for which the person has confirmed their limits.
+        confirmed: By source ID, the journal version at which the person last confirmed their limits for it.
     """
 
     offline: dict[str, _UnreadText] = Field(default_factory=dict)
     failed: dict[str, _UnreadText] = Field(default_factory=dict)
-    confirmed: set[str] = Field(default_factory=set)
+    confirmed: dict[str, int] = Field(default_factory=dict)
 
     @property
     def covers_messages(self) -> bool:
@@ -58,27 +58,32 @@ class UnreadState(BaseModel):
             case PreferenceStated(statement=Statement(value=Unread(is_restated=False))):
                 self.failed[event_id] = _UnreadText(stored.version)
             case LimitsConfirmed():
-                self.confirmed.update(event.sources)
+                self.confirmed |= dict.fromkeys(event.sources, stored.version)
 
     def select_unconfirmed(self, sources: SourceState, statements: Container[str]) -> dict[str, UnreadSource]:
         """Return the source of each unread text that no confirmation covers, by the text's journal ID, oldest first.
 
-        A confirmation also covers the other versions of its files.
+        Offline, a confirmation also covers what its sources bring later, and the other versions of their files. A
+        person with an LLM expects their text to be read, so a later failure asks them again.
 
         Args:
             statements: The IDs of the statements that still stand.
         """
-        texts = self.offline | self.failed
-        confirmed_files = {text.file for text in texts.values() if text.source in self.confirmed}
+        confirmed_files = {text.file for text in self.offline.values() if text.source in self.confirmed}
+        texts: dict[str, _UnreadText] = {}
+        for id, text in self.offline.items():
+            if confirmed_files.isdisjoint(sources.versions.get(text.file, [text.file])):
+                texts[id] = text
+        for id, text in self.failed.items():
+            is_new = text.version > self.confirmed.get(text.source, 0)
+            if is_new and id in statements:
+                texts[id] = text
 
         by_id: dict[str, UnreadSource] = {}
         unconfirmed: dict[str, UnreadSource] = {}
         for id, text in sorted(texts.items(), key=lambda item: item[1].version):
-            stands = id in self.offline or id in statements
-            if stands and confirmed_files.isdisjoint(sources.versions.get(text.file, [text.file])):
-                if text.source not in by_id:
-                    by_id[text.source] = UnreadSource(id=text.source, file=text.name, since=text.version)
-                unconfirmed[id] = by_id[text.source]
+            source = UnreadSource(id=text.source, file=text.name, since=text.version)
+            unconfirmed[id] = by_id.setdefault(text.source, source)
         return unconfirmed
 
 

@@ -10,7 +10,7 @@ from parley.rooms.outcomes import Question
 CONFIRM = "that is all"
 DISMISS = "dismiss"
 
-_RESTATED = "This file states a limit that you had taken back. If it holds, add it again before you dismiss this."
+_RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
 _MAX_NAMED = 3  # sources or passages in one question
 
 

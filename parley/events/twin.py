@@ -199,7 +199,7 @@ class MessageUnread(Event):
 class LimitsConfirmed(Event):
     """The person says that their twin knows all their allergies, diets and access needs.
 
-    That settles the unread text of the `sources` with these IDs, including what they bring later.
+    That settles the unread text of the `sources` with these IDs, and what they bring later without an LLM.
     """
 
     kind: Literal["limits_confirmed"] = "limits_confirmed"

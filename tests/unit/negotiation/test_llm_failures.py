@@ -238,6 +238,13 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     room = await scene.decide("sushi", "maki")
     assert "unread" not in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
 
+    again = message.replace(key="again", event=message.event.replace(message_id="again", content="Prawns harm me."))
+    await world.journal.append([again], "again")
+    await scene.twins["ana"].memory.set_messages_aside([str(again.id)])
+    [question] = await scene.twins["ana"].editor.list_questions()
+    assert "Prawns harm me." in question.text
+    assert "Fridays" not in question.text
+
 
 async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.")
