@@ -177,10 +177,11 @@ async def _compare_methods(
 
 
 async def _build_twin(person: str, comments: Sequence[str], embedder: BenchEmbedder, model: ChatModel | None) -> Twin:
-    """Build a twin that knows only these comments."""
+    """Build a twin that knows only these comments, and that its person has no limits."""
     volatile = await BenchTwin(embedder, person.title(), model=model, uid=person).activate()
     if comments:
         await volatile.import_file("note.md", "\n\n".join(comments).encode())
+    await volatile.twin.editor.confirm_limits()
     return volatile.twin
 
 

@@ -30,7 +30,7 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     uid = choir.uid("gus")
     seen: list[object] = [gus.http.post("/invitations/preview", json={"token": link["url"].rpartition("/")[2]}).text]
     assert choir.join("gus", link, "Bach").json() == {"role": "guest", "vote_counts": True}
-    gus.opt_in(uid, choir.id)
+    gus.api.change_disclosure(uid, choir.id, mode="speak_for_me")
     choir.vote("ana", room, "Bach")
     state = choir.read(room)
     assert "lawsuit" in str(state)

@@ -54,6 +54,7 @@ class Diners(Choir):
         upload = self[name].post_upload(self.uid(name), {"diary.md": text}).json()["upload_id"]
         self[name].wait_for_upload(upload)
         self[name].api.change_disclosure(self.uid(name), self.id, mode="speak_for_me")
+        self[name].api.change_release(self.uid(name), upload, projects={self.id: True})
         return upload
 
     def debate(self, **terms: object) -> str:

@@ -178,7 +178,7 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
             make_message(number, "axolotls", message_id=str(number)),
             make_answer(number + 1, number, "axolotls"),
             post,
-            make_event(number + 3, ExtractionFinished(source=str(post.id), statements=0)),
+            make_event(number + 3, ExtractionFinished(source=str(post.id), statements=0, unread=())),
             make_event(number + 4, make_imported_item("Newts are better.", own=False)),
             make_event(number + 5, Disclosed(record=record)),
             make_event(number + 6, ResultRemembered(project="p", room=f"r{number}", text="Axolotls won.")),

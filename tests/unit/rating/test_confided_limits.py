@@ -13,6 +13,7 @@ async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
     group = await Group.create(ana="", ben="I love mussels.")
     replies = [await group.world.ask("ana", text, f"m{number}", "ana") for number, text in enumerate(messages)]
     group.twins["ana"] = await group.world.twin("ana")
+    await group.twins["ana"].editor.confirm_limits()
     room = await group.decide("Mussels", "Rice")
     assert "allerg" not in await group.read_everything(room, "ben")
     return replies[-1], (await group.read(room, "ben")).winner
