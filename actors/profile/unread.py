@@ -72,7 +72,8 @@ class UnreadState(BaseModel):
         confirmed_files = {text.file for text in self.offline.values() if text.source in self.confirmed}
         texts: dict[str, _UnreadText] = {}
         for id, text in self.offline.items():
-            if confirmed_files.isdisjoint(sources.versions.get(text.file, [text.file])):
+            versions = sources.versions.get(text.file, [text.file])
+            if confirmed_files.isdisjoint(versions):
                 texts[id] = text
         for id, text in self.failed.items():
             is_new = text.version > self.confirmed.get(text.source, 0)
