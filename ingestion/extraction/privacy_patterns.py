@@ -10,7 +10,7 @@ def _compile_keywords(pattern: str) -> re.Pattern[str]:
 
 
 _MUST_NOT_LEARN = (
-    r"\b(?<!\bi )(?<!\bwe )(?<!\byou )(?:(?:must not|mustn'?t|must never|should not|shouldn'?t|(?:is not|isn't|are not|aren't) supposed to) (?:ever )?(?:know|find out|hear(?= about| of))|(?:can't|cannot) find out)"
+    r"\b(?<!\bi )(?<!\bwe )(?<!\byou )(?:can'?t|cannot|can never|must not|mustn'?t|must never|should not|shouldn'?t|(?:is not|isn't|are not|aren't) supposed to) (?:ever )?(?:know|find out|hear(?= about| of))"
     r"(?=(?: this| it| yet| though| please)*\s*(?:$|[.,;:!)])| (?:about|of|that|i|we|until|before)\b)|"
     r"\b(?:darf|dürfen|soll|sollen) (?!ich\b|wir\b)(?:\w+ ){0,4}(?:nichts?|nie|niemals|auf keinen fall) (?:davon )?(?:erfahren|wissen|mitbekommen|herausfinden)\b(?! (?:sein|wirken|genug)\b)"
 )
@@ -21,11 +21,21 @@ _ONLY_YOU = (
 )
 _THIS = r"(?:(?:all|any)(?: of)? )?(?:this|that|it)"
 _OTHERS = r"(?:any ?(?:one|body)|every(?:one|body)|people|them|him|her|(?:the|my) \w+)(?: else| at \w+)?"
+_SUBJECTS = ("i", "we", "they", "he", "she", "who", "people", "i just", "i really", "i also", "i still")
+_NO_SUBJECT = "".join(rf"(?<!\b{subject} )" for subject in _SUBJECTS)
+_DO_NOT = (
+    rf"\b(?:(?=do|never){_NO_SUBJECT}(?:don'?t|do not|never)|pls no|not to|(?:rather|better|best|let'?s|please|must|should|you) not|"
+    r"(?:you|u) (?:really )?(?:can'?t|can ?not|didn'?t|won'?t|mustn'?t|shouldn'?t)) (?:ever |you dare |go )?"
+)
+"""Matches the start of a prohibition, but not "I don't" or "I can't"."""
+_TELL = (
+    r"(?:tell|mention|repeat|spread|forward|discuss|reveal|post|leak|blab)(?:ing)?|share|disclose|(?:talk|speak) (?:to \w+ )?about|(?:say|breathe) (?:anything|a word|a thing|\w+ (?:to|in front of))|"
+    rf"pass {_THIS} (?:on|along)|bring (?:\w+ ){{0,3}}up|(?:put|write|send|say) (?:\w+ ){{1,3}}(?:in|on|to) (?:\w+ ){{0,2}}(?:group|chat|channel)|"
+    rf"let (?:on|{_THIS} (?:get (?:out|around|back)|slip|leave)|(?:{_OTHERS}|\w+) (?:know|find out|hear))"
+)
 _DO_NOT_TELL = (
-    r"\b(?:don'?t|never|pls no|(?<!can )(?<!could )(?<!did )(?<!does )not(?: to)?|(?:you|u) (?:didn't|won'?t|mustn't)) (?:ever |you dare |go )?"
-    rf"(?:tell|(?<=go )telling|(?:mention|repeat|share|spread|forward)(?: {_THIS}| with {_OTHERS}|(?=\W*$))|pass {_THIS} (?:on|along)|bring {_THIS} up|"
-    rf"say anything(?= to\b| yet|\W*$)|let (?:on|{_THIS} (?:get (?:out|around|back)|slip|leave)|(?:{_OTHERS}|\w+) (?:know|find out|hear)))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
-    r"\b(?:won'?t|can'?t|cannot) tell (?:any ?(?:one|body)|a soul|the others)\b|\bdidn'?t hear (?:this|that|it) from me\b"
+    rf"{_DO_NOT}(?:{_TELL})\b(?! (?:me|yourself|the difference|(?:\w+ )?apart|how|if|whether|by|from)\b)|"
+    r"\b(?:won'?t|can'?t|don'?t|cannot|not|never) tell (?:any ?(?:one|body)|a soul|people|the others)\b|\bdidn'?t hear (?:this|that|it) from me\b"
 )
 _KEEP_IT_HERE = (
     rf"\b(?:keep|kept) (?:(?:{_THIS}|the|my|what|everything) (?:[\w']+ ){{0,5}})?(?:to (?:yo)?ursel(?:f|ves)|to ourselves|under (?:wraps|your hat)|on the (?:down[ -]?low|dl))\b|\bkeep (?:a secret|quiet about)\b|"
@@ -37,23 +47,23 @@ _WANTS_IT_UNKNOWN = rf"\b(?:don'?t|do not) want (?:{_OTHERS}|\w+) (?:to know|kno
 SECRECY_REQUEST = _compile_keywords(
     rf"{_MUST_NOT_LEARN}|{_DO_NOT_TELL}|{_KEEP_IT_HERE}|{_WANTS_IT_UNKNOWN}|"
     r"\b(?:strictly|just|only|stays?) between us\b|\bbetween (?:us|(?:you|u) (?:and|&) (?:me|i)|me (?:and|&) (?:you|u)|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
-    r"\b(?:is|it is|it's|this is|that's|stays|remains|treat this as) (?:a |an |my |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
-    r"\btell no[ -]?(?:one|body)\b|\b(?:not|don't (?:say|breathe)) a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
+    r"\b(?:is|it'?s|that'?s|stays|remains|treat this as) (?:a |an |my |still |all |top[ -]|big |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
+    r"\btell no[ -]?(?:one|body)\b|\bnot a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"
-    r"\bno ?(?:one|body)(?: else| at \w+)? (?:should|must|can|has to|needs to|may|is (?:supposed|allowed) to|knows?|is to) (?:know|hear|find out|about)\b|\bnobody else knows\b|\bmum's the word\b|\bmy lips are sealed\b|"
+    r"\bno ?(?:one|body)(?: else| at \w+)? (?:should|must|can|has to|needs to|may|is (?:supposed|allowed) to|knows?|is to) (?:know|hear|find out|about)\b|\bno ?(?:one|body) (?:else knows|(?:at \w+ )?knows (?:this|(?:it |that )?yet(?! (?:wh\w+|how|if)\b)))\b|\bmum's the word\b|\bmy lips are sealed\b|"
     rf"{_ONLY_YOU}|"
     r"\b(?:i (?:have not|haven't|never) told (?:anyone|anybody|a soul|many people)|(?:only|just) (?:you|a few people) know)\b|"
-    r"^\W*(?:strictly |please )?(?:private|confidential|secret|entre nous)\b(?! \w+ (?:is|are)\b)(?=\W*(?:$|[:,;.!|]))|\((?:private|confidential|secret|between us)\)|"
+    r"\btop[ -]secret(?=\s*(?:$|[^\w\s]))|^\W*(?:strictly |please )?(?:private|confidential|secret|entre nous)\b(?! \w+ (?:is|are)\b)(?=\W*(?:$|[:,;.!|]))|\((?:private|confidential|secret|between us)\)|"
     r"\b(?:bleibt|nur|das|ganz|mal|jetzt|bitte|aber) (?:bitte |aber |jetzt |mal )*unter uns\b|^\W*(?:mal |ganz |jetzt mal |nur )?unter uns(?: gesagt)?\b|"
     r"\b(?:bitte |aber )*(?:nicht|nichts|nix|niemandem|keinem|niemand)(?: davon)? (?:weiter ?sagen|weiter ?erzählen|weitergeben|rumerzählen|herumerzählen|verraten|erzählen|sagen)\b|"
-    r"\b(?:sag|erzähl|verrat)(?:e|e?t)?(?:'?s)? (?:\w+ ){0,3}(?:niemand(?:em|en)?|keinem|nicht(?:s)? weiter)\b|"
+    r"\b(?:sag|erzähl|verrat)(?:e|e?t)?(?:'?s)? (?:\w+ ){0,3}(?:niemand(?:em|en)?|keinem|nichts? weiter|(?:nichts|nix) (?:davon|darüber))\b|"
     r"\bbehalt(?:et?)?(?:'?s)? (?:\w+ ){0,4}für (?:dich|euch)\b|\bim vertrauen\b|\bstreng(?:stens)? (?:geheim|vertraulich)\b|\bvertraulich\b|\bnur für (?:dich|deine ohren|deine augen)\b|"
     r"\b(?:muss|soll|darf|braucht) (?:sonst |das |es |davon )*(?:niemand|keiner|kein mensch)(?: sonst)? (?:davon |zu )*(?:wissen|erfahren|mitbekommen)\b|\bweiß (?:sonst |bisher |noch )*(?:niemand|keiner)\b|^\W*(?:privat|geheim)\b(?=\W*(?:$|[:,;.!|]))|\((?:privat|vertraulich|geheim)\)"
 )
 REQUEST_OPENING = re.compile(
     rf"^\W*{_ONLY_YOU}|"
     rf"^\W*(?:[\w']+ ){{1,4}}(?:{_MUST_NOT_LEARN})(?: (?:about|of|this|that|it|yet|though|please))*\s*(?:$|[.!)])|"
-    r"^\W*(?:(?:but|and|so|also|ok|pls|please|pssst|psst|btw|oh|aber|und|also|bitte|das|dass) )*(?:do not|don't|dont|never|not|keep|this|that|that's|it|it's|between|just between|only between|off the record|strictly|private|confidential|"
+    r"^\W*(?:(?:but|and|so|also|ok|pls|please|pssst|psst|btw|oh|aber|und|also|bitte|das|dass) )*(?:do not|don't|dont|never|not|(?:you|u) (?:can'?t|cannot|must)|top.secret|keep|this|that|that's|it|it's|between|just between|only between|off the record|strictly|private|confidential|"
     r"secret|in (?:strict )?confidence|no ?one|nobody|mum's|for your|i have|i haven't|only you|unter uns|bleibt|nicht|nichts|niemand|tell no|kein wort|sag|erzähl|verrat|behalt|im vertrauen|streng|vertraulich|nur|muss|soll|darf|weiß|privat|geheim)",
     re.IGNORECASE,
 )

@@ -11,7 +11,7 @@ from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.extraction.privacy import opens_with_secrecy_request
+from ingestion.extraction.privacy import find_confidential_spans, opens_with_secrecy_request
 from ingestion.parsers.base import Item, ParsedDocument
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.project import PassageShared
@@ -132,6 +132,11 @@ def test_secrecy_request_wordings(secrecy_request: str) -> None:
         "Don't tell me!",
         "I don't want to know.",
         "I don't share your view.",
+        "I really don't share that view.",
+        "I can't tell the difference.",
+        "You can't tell them apart.",
+        "Don't put that in the oven.",
+        "Nobody knows yet when it starts.",
     ],
 )
 def test_other_talk_of_telling_covers_nothing(message: str) -> None:
@@ -267,3 +272,25 @@ def test_private_heading_covers_what_follows_it_in_the_next_chunks() -> None:
 )
 def test_request_with_own_subject_does_not_refer_back(message: str, refers_back: bool) -> None:
     assert opens_with_secrecy_request(message) is refers_back
+
+
+@pytest.mark.parametrize(
+    "wording",
+    [
+        "You can't tell Ben",
+        "Don't mention the karaoke to Ben",
+        "Please don't say anything at work",
+        "Please don't discuss this with anyone",
+        "Don't repeat what I said",
+        "Don't put that in the group chat",
+        "Do not bring the band up at dinner",
+        "Ben can't know",
+        "It's still a secret",
+        "Nobody knows yet",
+        "Top secret!",
+        "Sag Ben nichts davon",
+    ],
+)
+def test_request_covers_the_previous_message_or_sentence(wording: str) -> None:
+    assert list_shared_texts(("Ana", SECRET), ("Ana", wording.lower())) == []
+    assert find_confidential_spans(f"{SECRET} {wording}")[0][0] == 0

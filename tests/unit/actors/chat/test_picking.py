@@ -98,7 +98,7 @@ async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(
 
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
-    assert (await send(world, *STATEMENTS, "please don't share my budget")).text.endswith(NOTHING_READ)
+    assert (await send(world, *STATEMENTS, "please be discreet about my budget")).text.endswith(NOTHING_READ)
 
 
 async def test_a_request_for_secrecy_is_no_opinion(world: TwinWorld) -> None:
