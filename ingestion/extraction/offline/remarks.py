@@ -5,15 +5,16 @@ negate a statement, narrow it or make it somebody else's.
 """
 
 from ingestion.extraction.offline.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIONS, Clause, make_word_set
-from ingestion.extraction.offline.values import ExtractionContext, Finding
+from ingestion.extraction.offline.values import SEVERITIES, ExtractionContext, Finding
 from ingestion.speakers.labels import is_about_others, is_person_name
-from parley.profile.food import Diet
+from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion
 from parley.profile.time import Availability
 from parley.text.labels import read_label
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.tables import load_tables
+from parley.text.tables import INGREDIENT_SECTIONS, find_section, load_tables
+from parley.text.words import split_words
 
 _PRETENCE = make_word_set(
     """kidding joking joke joked jk sarcasm lie lied lying untrue false imagine suppose pretend pretending assume
@@ -30,6 +31,11 @@ _EXCEPTIONS = make_word_set(
     """sometimes occasionally occasional mostly usually normally seldom exception exceptions cheat flexible strict
     formerly previously outgrew outgrown grew"""
 )
+_DEGREES = SEVERITIES | make_word_set(
+    """very super extremely highly severely seriously deathly terribly badly strongly mildly slightly too quite
+    particularly especially strict strictly fully completely totally kinda basically"""
+)
+_LAUGHTER = make_word_set("haha hahaha hehe lol lmao")
 _PASSING = make_word_set("today tonight tomorrow week month")
 _OTHER_SUBJECTS = make_word_set("my our your the this that there it we you he she they")
 
@@ -94,6 +100,21 @@ def makes_exception(remark: Clause, finding: Finding, context: ExtractionContext
     if value.disclosure in ("money", "work"):
         return bool(parse_prices(remark.text)) or remark.has("more", "can", "could")
     return value.disclosure == "access" and remark.has("can") and not remark.has("not")
+
+
+def has_degree(denial: Clause) -> bool:
+    """Check whether a clause may deny only the degree of a limit: "I'm not severely allergic to nuts"."""
+    return denial.has(*_DEGREES)
+
+
+def has_laughter(sentence: str) -> bool:
+    """Check whether a sentence has a word such as "haha"."""
+    return not _LAUGHTER.isdisjoint(split_words(sentence))
+
+
+def may_be_joke(allergy: Allergy, sentence: str) -> bool:
+    """Check whether an allergy is laughed about and is not to an ingredient. People laugh about real ones too."""
+    return has_laughter(sentence) and find_section(allergy.allergen) not in INGREDIENT_SECTIONS
 
 
 def is_passing_cause(remark: Clause) -> bool:

@@ -19,7 +19,7 @@ from ingestion.extraction.offline.short_forms import (
     read_trait,
     read_verdict,
 )
-from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading
+from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading, names_own_limit
 from parley.commands import parse_command
 from parley.profile.food import Allergy, Diet
 from parley.profile.scope import Scope
@@ -52,6 +52,9 @@ def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
         return Reading()  # The scope of one limit may be meant for the other too.
 
     standing = list(_select_standing(parts, context))
+    if not _may_end_limit(sentence, parts, context):
+        standing = [finding for finding in standing if not (finding.denied and finding.value.is_hard)]
+
     has_opinion = any(isinstance(finding.value, Opinion) for finding in stated)
     is_whole = standing == stated and all(part.findings for part in parts) and not has_opinion
     return Reading(_drop_implied_diets(standing), is_whole)
@@ -67,6 +70,25 @@ def read_stated_allergies(sentence: str, context: ExtractionContext) -> list[Fin
                 found = found or read_clause(Clause(clause.sentence, clause.tokens[:end]), context)
         findings += found
     return [finding for finding in findings if isinstance(finding.value, Allergy) and not finding.denied]
+
+
+def _may_end_limit(sentence: str, parts: Sequence[_Part], context: ExtractionContext) -> bool:
+    """Check whether a sentence is understood well enough to end a hard limit. Any remark may be a hedge: "I hope".
+
+    Only a diet that is given up may come with a reason, or with a result such as "so steak is fine".
+    """
+    if remarks.has_laughter(sentence):
+        return False
+
+    gives_up_diet = False
+    for clause, findings in parts:
+        if findings:
+            gives_up_diet = clause.has("anymore") and all(isinstance(finding.value, Diet) for finding in findings)
+            continue
+        is_result = clause.link == "so" and bool(read_verdict(clause, context, follows_taste=False))
+        if not (gives_up_diet and (is_result or clause.link == "because")):
+            return False
+    return True
 
 
 def _read_parts(sentence: str, context: ExtractionContext) -> list[_Part]:
@@ -154,7 +176,7 @@ def _expects_trait(clause: Clause, earlier: Sequence[_Part], context: Extraction
 
 def _is_aside(clause: Clause) -> bool:
     """Check whether a clause only introduces a statement, asks for secrecy, or says "forget it"."""
-    if len(clause.core) > _MAX_ASIDE_TOKENS:
+    if len(clause.core) > _MAX_ASIDE_TOKENS or names_own_limit(clause.text):
         return False
     command = parse_command(clause.text)
     return is_lead_in(clause.text) or bool(command and command.is_bare_forget)
@@ -183,7 +205,10 @@ def _is_in_doubt(
         return True
 
     if finding.denied:
-        return clause.link == "so" and clause.has("can")  # "I take pills so I can eat cheese"
+        is_remedy = clause.link == "so" and clause.has("can")  # "I take pills so I can eat cheese"
+        return is_remedy or remarks.has_degree(clause)
+    if isinstance(finding.value, Allergy):
+        return remarks.may_be_joke(finding.value, clause.sentence)
     if isinstance(finding.value, Diet):
         causes = [remark for remark in after if remark.link != "so"]
         if before and clause.link == "so":

@@ -11,6 +11,7 @@ from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.offline.clauses import has_preposition, is_known_thing, make_word_set, split_items
+from ingestion.extraction.privacy import is_private
 from ingestion.speakers.labels import is_about_others, is_person_name
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
@@ -166,7 +167,10 @@ def join_readings(parts: Sequence[list[Finding]]) -> list[Finding]:
 
 
 def read_allergies(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read a list of allergens."""
+    """Read a list of allergens. "Bad" grades "a bad nut allergy", but is not understood in "allergic to bad pizza"."""
+    if f" to {text}" in context.clause and not SEVERITIES.isdisjoint(split_words(text)):
+        return []
+
     unqualified = " ".join(word for word in text.split() if word.lower() not in SEVERITIES)
     return [Finding(Allergy(allergen=name)) for name in _list_substances(unqualified, context)]
 
@@ -270,8 +274,8 @@ def read_preferences(score: float, text: str, context: ExtractionContext, over: 
     if context.is_time(text):
         return read_times("preferred" if score > 0 else "avoided", text, context)
 
-    items = split_items(text)
-    if len(items) > 1 and (names_own_limit(items[-1]) or _has_odd_item(items)):
+    items = _list_things(text, context)
+    if len(items) > 1 and _has_odd_item(items):
         return []
     lead = context.clause.partition(text)[0]
     return [
@@ -299,17 +303,17 @@ def read_comparison(text: str, context: ExtractionContext) -> list[Finding]:
     """Read "(I prefer) tea to coffee", or just "tea", as a liking for the first thing, over the second if given."""
     separators = (" rather than ", " more than ", " better than ", " than ", " over ", " instead of ", " to ")
     better, _, worse = text.partition(next((separator for separator in separators if separator in text), " to "))
-    others = split_items(worse)
+    others = _list_things(worse, context)
     if worse and not others:
         return []
     return read_preferences(0.7, better, context, over=" or ".join(others) or None)
 
 
 def read_skills(
-    level: Literal["none", "beginner", "competent", "expert"], text: str, _: ExtractionContext
+    level: Literal["none", "beginner", "competent", "expert"], text: str, context: ExtractionContext
 ) -> list[Finding]:
     """Read a list of skills."""
-    return [Finding(Skill(name=item, level=level)) for item in split_items(text)]
+    return [Finding(Skill(name=item, level=level)) for item in _list_things(text, context)]
 
 
 def read_known_skills(level: Literal["none", "competent"], text: str, context: ExtractionContext) -> list[Finding]:
@@ -336,6 +340,30 @@ def read_occupation(text: str, context: ExtractionContext) -> list[Finding]:
     work = load_tables().terms[normalise(role)]
     is_plain = not field or "task" in (find_section(field), find_section(f"{field} {work}"))  # not "terrible cook"
     return [Finding(Skill(name=work, level="competent"))] if is_plain else []
+
+
+def _list_things(text: str, context: ExtractionContext) -> list[str]:
+    """Return the names in a list, or none if it may run on into what its author is: "hiking, diabetic, single".
+
+    Outside a form, what follows a comma must look like a thing. If "and" or "or" closes the list, its last item tells.
+    """
+    items = split_items(text)
+    later = items[1:]
+    if any(names_own_limit(item) or is_private(f"I am {item}") for item in later):
+        return []
+    if context.is_form or "," not in text:
+        return items
+
+    is_closed = not {"and", "or"}.isdisjoint(split_words(text.rpartition(",")[2]))
+    return items if all(map(_looks_like_thing, later[-1:] if is_closed else later)) else []
+
+
+def _looks_like_thing(item: str) -> bool:
+    """Check whether an item ends in a known thing, or is a proper name, a plural or a word such as "knitting"."""
+    *qualifiers, noun = item.split()
+    if is_known_thing(item) or is_known_thing(noun) or is_proper_name(item):
+        return True
+    return not qualifiers and noun.endswith(("s", "ing")) and not noun.endswith(("ss", "us"))
 
 
 def _has_odd_item(items: Sequence[str]) -> bool:

@@ -112,6 +112,8 @@ def test_short_form_does_not_overrule_an_llm() -> None:
         ("I'm vegan and I love jazz.", True),
         ("Between us, I'm vegan.", True),
         ("I'm allergic to nuts, and prawns put me in hospital.", False),
+        ("I love hiking, diabetic, gay.", False),
+        ("I love jazz, don't mention my nut allergy.", False),
         ("I think prawns could kill me.", False),
         ("I hate picnics because wasps could kill me.", False),
         ("I love jazz, but don't tell anyone that prawns nearly killed me.", False),
@@ -121,3 +123,20 @@ def test_reading_tells_whether_words_are_left(text: str, *, is_whole: bool) -> N
     reading = read_sentence(text, ExtractionContext(NOW, ZoneInfo("UTC"), None, {}))
     assert reading.findings
     assert reading.is_whole == is_whole
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Loves hiking, diabetic, gay.", ["Loves hiking"]),
+        ("Loves hiking, chess, Muslim.", ["Loves hiking", "Loves chess"]),
+        ("Loves Radiohead, widower, homeless.", ["Loves Radiohead"]),
+        ("I love karaoke, recovering alcoholic and single", ["Loves karaoke"]),
+        ("I love karaoke, jobless and single", ["Loves karaoke"]),
+        ("Good at Python, dyslexic, single.", ["Good at Python"]),
+        ("I like jazz, rock and musicals.", ["Likes jazz", "Likes rock", "Likes musicals"]),
+        ("Likes: rock, punk, ska", ["Likes rock", "Likes punk", "Likes ska"]),
+    ],
+)
+def test_list_ends_where_it_may_turn_to_its_author(text: str, expected: list[str]) -> None:
+    assert read(text, is_description=True) == expected

@@ -56,6 +56,8 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("im severely allergic to nuts and eggs", [NUT, EGG]),
         ("I'm no longer allergic to eggs, only nuts.", [NUT]),
         ("I can't eat nuts or eggs, I am allergic to them.", [NUT, EGG]),
+        ("I'm allergic to nuts lol", [NUT]),
+        ("I have a bad nut allergy.", [NUT]),
         ("I'm vegan and allergic to nuts.", [VEGAN, NUT]),
         ("Please note that I'm allergic to nuts.", [NUT]),
         ("I can't eat nuts because I'm allergic.", [NUT]),
@@ -170,6 +172,9 @@ def test_reply_does_not_borrow_from_its_question(question: str, reply: str) -> N
     [
         "Must get the EpiPen renewed.",
         "I'm allergic to small talk.",
+        "I'm allergic to bad pizza, haha.",
+        "I'm allergic to terrible coffee.",
+        "I'm allergic to cheap wine lol",
         "I don't eat meat on Fridays.",
         "Mondays: I'm vegan",
         "Until then no stairs, period.",
@@ -250,6 +255,8 @@ def test_busy_evenings_in_a_week_of_january(text: str, busy_days: list[int]) -> 
     [
         ("I'm allergic to nuts.", "I'm not allergic to nuts any more."),
         ("I'm vegan.", "I eat meat now."),
+        ("I'm vegan.", "I'm not vegan any more, so steak is fine."),
+        ("I'm vegan.", "I'm no longer vegan because I missed cheese."),
     ],
 )
 def test_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> None:
@@ -264,6 +271,14 @@ def test_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> N
         "I'm not allergic to nuts any more?",
         "Wait, I'm not allergic to nuts any more?",
         "I'm not allergic to nuts if they are roasted.",
+        "I'm no longer allergic to nuts, I hope.",
+        "I'm not allergic to nuts, they just make me very sick",
+        "I'm no longer allergic to nuts because I avoid them.",
+        "I'm no longer allergic to nuts, so they say.",
+        "Fingers crossed, I'm no longer allergic to nuts.",
+        "I'm not allergic to nuts lol",
+        "I'm not severely allergic to nuts.",
+        "I don't have a severe nut allergy.",
         "I love nuts.",
     ],
 )
