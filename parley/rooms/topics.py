@@ -1,5 +1,6 @@
 """Find out from the tables whether a room is about food, and whether it is about a place or an activity."""
 
+import re
 from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain
@@ -20,6 +21,13 @@ from parley.text.labels import (
     read_label,
 )
 from parley.text.tables import load_tables, normalise
+from parley.text.words import normalise_text
+
+_BEFORE_NOUN = re.compile(r"^.*?\b(?:which|what)(?: is| s| (?:kind|sort|type) of)? ")
+_AFTER_NOUN = re.compile(
+    r"\b(?:for|of|on|in|at|to|with|within|under|after|before|during|post|is|are|do|does|shall|should|will|would|can)\b"
+)
+_ASKED_VERB = re.compile(r"^ (?:what|who|which|which one) (?:\w+ we|to) (?!book)(\w+)")
 
 
 def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
@@ -31,10 +39,14 @@ def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
         return proposal.topics
     if not proposal.shared_issues:  # nobody eats or visits a task
         return ()
+    if len(proposal.issues) == 1 and _asks_for_title(proposal.question):
+        return proposal.topics
 
     found = {*proposal.topics, *_read_question(proposal.question)}
     for issue in proposal.issues:
         found |= _read_issue(issue, proposal.question)
+    if not found and any(_suggests_outing(name, proposal.question) for name in _list_unexplained_names(proposal)):
+        return TOPICS
     if "food" in found and _may_be_restaurants(proposal):
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
@@ -48,20 +60,60 @@ def may_have_topic(proposal: RoomQuestion) -> bool:
     """
     if find_topics(proposal):
         return True
-    if proposal.has_fixed_topics or _asks_for_other_thing(proposal.question):
-        return False
+    return not proposal.has_fixed_topics and bool(_list_unexplained_names(proposal))
 
+
+def _list_unexplained_names(proposal: RoomQuestion) -> list[str]:
+    """Return the options' short labels, except where something is asked for that nobody eats or visits."""
+    if len(proposal.issues) == 1 and _asks_for_other_thing(proposal.question):
+        return []
+
+    labels: list[str] = []
     for issue in proposal.issues:
-        has_names = any(not read_label(option.label).is_prose for option in _list_options(issue))
-        if has_names and not (isinstance(issue, PlanIssue) or _asks_for_other_thing(issue.name)):
-            return True
-    return False
+        if not (isinstance(issue, PlanIssue) or _asks_for_other_thing(issue.name)):
+            labels += [option.label for option in _list_options(issue)]
+    return [label for label in labels if not read_label(label).is_prose]
+
+
+def _suggests_outing(name: str, question: str) -> bool:
+    """Return whether a name is probably a dish or a venue, by its form ("Luigi's") or by the occasion."""
+    heading = normalise_text(read_heading(question))
+    if find_categories(heading):  # "Birthday gift"
+        return False
+    if name.endswith(("'s", "\u2019s")):
+        return True
+
+    label = read_label(name)
+    is_unknown = bool(label.unrecognised) and not label.terms and name.lower() not in ("yes", "no", "neither")
+    return is_unknown and any(f" {occasion} " in heading for occasion in load_tables().occasions)
 
 
 def _asks_for_other_thing(question: str) -> bool:
-    """Return whether a question asks for something that nobody eats or visits. What follows "for" is the occasion."""
-    asked, _, _ = read_heading(question).partition(" for ")
-    return not load_tables().other_subjects.isdisjoint(normalise(asked).split())
+    """Return whether a question asks for something that nobody eats or visits, or for a person."""
+    if _asks_for_title(question) or question.lower().startswith(("who should ", "who shall ", "who will ")):
+        return True
+    noun = _find_asked(question).rpartition(" ")[2]
+    return normalise(noun) in load_tables().other_subjects
+
+
+def _asks_for_title(question: str) -> bool:
+    """Return whether a question asks for something like a song or a board game."""
+    asked = f" {_find_asked(question)}"
+    return any(asked.endswith(f" {subject}") for subject in load_tables().title_subjects)
+
+
+@lru_cache(maxsize=4096)
+def _find_asked(question: str) -> str:
+    """Return the words that name what is asked for: "team logo" in "Which team logo is best?".
+
+    In "What shall we watch?" that is the verb. "After the movie" and "Bowling or a movie?" name nothing.
+    """
+    heading = normalise_text(read_heading(question))
+    if verb := _ASKED_VERB.match(heading):
+        return verb[1]
+
+    phrase = _AFTER_NOUN.split(_BEFORE_NOUN.sub("", heading))[0]
+    return phrase.strip() if {"or", "and", "vs"}.isdisjoint(phrase.split()) else ""
 
 
 def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
@@ -140,6 +192,8 @@ def _read_name(text: str) -> frozenset[Topic]:
                 topics |= _select_topics(categorise_terms([term]))
 
     barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}
+    if not label.unrecognised and "stairs" in label.contents.possible:  # "The Cellar"
+        topics.add("place")
     for part in label.parts[1:]:  # details such as "upstairs" or "no lift"
         stated = part.contents.certain.union(*(tables.expand(term).certain for term in part.phrase.absent))
         if stated & barriers:

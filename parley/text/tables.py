@@ -64,6 +64,8 @@ class Tables:
         terms: The term for each normalised name.
         sections: The section in which each term first appears.
         other_subjects: The normalised words by which a question asks for neither food nor a place.
+        title_subjects: The words by which it asks for a title or a genre.
+        occasions: The words after which an unknown name may well be a dish or a venue.
         roles: The role of each normalised function word: a key of `[words]`, or the name of the diet that it labels.
         servings: The neutral words that turn an ingredient into a dish, such as "bowl".
     """
@@ -85,7 +87,11 @@ class Tables:
         for topic, row in _split_values(lists["topics"]).items():
             for word in row:
                 self.topics.setdefault(normalise(word), set()).add(topic)
-        self.other_subjects = frozenset(map(normalise, _split_values(lists["subjects"])["other"]))
+
+        subjects = _split_values(lists["subjects"])
+        self.other_subjects = frozenset(map(normalise, subjects["other"]))
+        self.title_subjects = subjects["titles"]
+        self.occasions = subjects["occasions"]
 
         roles = _split_values(lists["words"]) | {name: diet.labels for name, diet in self.diets.items()}
         self.roles = {normalise(word): role for role, row in roles.items() for word in row}

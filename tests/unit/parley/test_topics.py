@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.understanding import describe_understanding
-from parley.rooms.topics import find_topics, find_topics_by_issue
+from parley.rooms.topics import find_topics, find_topics_by_issue, may_have_topic
 from tests.unit.parley.questions import add_option, configure
 
 
@@ -25,6 +25,16 @@ from tests.unit.parley.questions import add_option, configure
         ("Dinner: Roma or Lotus?", "food place"),
         ("Pizza night: Luigi's or Mario's?", "food place"),
         ("Which pub: The Red Lion or The Crown?", "food place"),
+        ("Birthday gift: Kindle or Fitbit?", ""),
+        ("Python or Rust?", ""),
+        ("Which one shall we take: Python or Rust?", ""),
+        ("Which design shall we take: Ana's or Ben's?", ""),
+        ("Should we have a code freeze?", ""),
+        ("Which one shall we take: Zarzuela or Neither?", "food place"),
+        ("Luigi's or Wagamama?", "food place"),
+        ("Offsite: The Cellar or Riverside Pavilion?", "place"),
+        ("The Loft or Zibbo?", "place"),
+        ("Bowling or a board game?", "place"),
         ("Cottage or camping?", "place"),
         ("Which hotel shall we pick: Ritz or Savoy?", "place"),
         ("Any ideas for what to do on Cleo's birthday?", "place"),
@@ -51,3 +61,23 @@ def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
     issues = [{"name": name, "options": [{"label": label} for label in labels]} for name, labels in listed.items()]
     found = find_topics_by_issue(configure("Saturday", issues=issues).proposal)
     assert found == {"menu": ("food",), "afterwards": ("place",), "extra": ("food", "place")}
+
+
+@pytest.mark.parametrize(
+    ("question", "may_have"),
+    [
+        ("After the movie: Zizzi or Wagamama?", True),
+        ("On a budget: Zizzi or Wagamama?", True),
+        ("Who is up for it: Zizzi or Wagamama?", True),
+        ("Design team social: Zizzi or Wagamama?", True),
+        ("Wagamama or a movie?", True),
+        ("Which board game shall we play: Catan or Azul?", False),
+        ("Party playlist: jazz vs rock vs techno", False),
+        ("Next book club genre: sci-fi, romance or mystery?", False),
+        ("What shall we watch: Alien or Up?", False),
+        ("What's the best name for the cat: Zibbo or Zabbo?", False),
+        ("Who should be treasurer: Cleo or Dan?", False),
+    ],
+)
+def test_only_what_is_asked_for_rules_out_food_and_places(question: str, may_have: bool) -> None:
+    assert may_have_topic(configure(question).proposal) == may_have
