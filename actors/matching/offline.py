@@ -30,6 +30,7 @@ from parley.text.labels import (
     categorise_terms,
     find_categories,
     find_issue_categories,
+    read_heading,
     read_label,
 )
 from parley.text.tables import Terms, load_tables, normalise
@@ -97,7 +98,7 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
             continue
         subjects = list(_list_subjects(entry))
         for subject in subjects:
-            fit = _measure_fit(subject, option) if subject.weight else 0
+            fit = _measure_fit(subject, option, request.question) if subject.weight else 0
             if fit:
                 matches.append((fit, subject))
         if not subjects and (estimate := _rate_by_opinion(entry, option)):
@@ -179,24 +180,30 @@ def _list_subjects(entry: ProfileEntry) -> Iterator[_Subject]:
             yield _Subject(entry, value.over, -0.2)
 
 
-def _measure_fit(subject: _Subject, option: MatchOption) -> float:
+def _measure_fit(subject: _Subject, option: MatchOption, question: str) -> float:
     """Return how far an entry carries over to an option, or 0 if it is about something else."""
     candidate = option.candidate
     text = candidate.label if read_label(candidate.description).is_prose else candidate.description
     fit = _compare(subject.text, text, is_task=option.kind == "task")
-    if not fit and _is_same_topic(subject.text, text):
+    if not fit and _is_same_topic(subject.text, text, question):
         fit = _SYNONYM
     if isinstance(subject.entry.value, Skill) and option.kind != "task":
         return _PARTLY if fit >= _KIND else 0
     return fit
 
 
-def _is_same_topic(subject: str, option: str) -> bool:
-    """Whether an option is a subject without its general words, as "chess" is for "playing chess"."""
-    stems = collect_stems(subject)
-    topic = stems - _GENERAL_STEMS
+def _is_same_topic(subject: str, option: str, question: str) -> bool:
+    """Whether an option is a subject without the words that go without saying.
+
+    "Chess" stands for "playing chess", and after "Which cake?", "carrot" stands for "carrot cake".
+    """
+    wanted = collect_stems(subject)
+    offered = collect_stems(option)
+    asked = collect_stems(read_heading(question))
+    implied = _GENERAL_STEMS if offered <= asked else _GENERAL_STEMS | asked  # It may list the other options too.
+
     is_denied = any(part.absent for part in read_label(option).parts)
-    return bool(topic) and topic != stems and topic == collect_stems(option) and not is_denied
+    return bool(offered) and offered != wanted and offered == wanted - implied and not is_denied
 
 
 @lru_cache(maxsize=4096)
@@ -205,6 +212,9 @@ def _compare(subject: str, option: str, *, is_task: bool) -> float:
 
     If the option `is_task`, words inside a sentence and related kinds of work count too.
     """
+    if subject.casefold() == option.casefold():  # even a stop word, such as "Go"
+        return _SAME
+
     wanted = read_label(subject)
     offered = read_label(option)
     terms = wanted.terms - {"food", "anything"} or wanted.terms
@@ -273,10 +283,12 @@ def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
     if isinstance(value, Leaning) and value.condition:
         fit = min(fit, _PARTLY)
 
+    is_list_item = isinstance(value, Preference) and entry.quote == value.subject  # "Java" alone explains nothing.
+    explanation = "" if is_list_item else quote_person(entry.quote)
     if fit > _PARTLY:
-        return cite(entry.id, weight * fit, reason, quote_person(entry.quote), confidence=_STATED_CONFIDENCE)
+        return cite(entry.id, weight * fit, reason, explanation, confidence=_STATED_CONFIDENCE)
     confidence = EVEN_ODDS + 0.3 * abs(weight)
-    inferred = cite(entry.id, weight * _INFERRED_WEIGHT, reason, quote_person(entry.quote), confidence=confidence)
+    inferred = cite(entry.id, weight * _INFERRED_WEIGHT, reason, explanation, confidence=confidence)
     return inferred._replace(basis="inferred")
 
 

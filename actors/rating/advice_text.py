@@ -7,7 +7,7 @@ from parley.rooms.ballots import BaseRating
 from parley.rooms.recommendations import Advice, RecommendationRecord
 
 _SURE = 0.8
-_BASES = {"stated": "From what you told me", "inferred": "Inferred from what I know of you"}
+_BASES = {"stated": "I go by what you told me", "inferred": "I infer this from what I know of you"}
 
 
 def describe_certainty(rating: BaseRating) -> str:

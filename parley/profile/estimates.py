@@ -70,7 +70,8 @@ def quote_person(words: str) -> str:
     """Return "You said: “...”" with the start of the person's words, or "" if there are none."""
     if not words:
         return ""
-    return f"You said: {_quote(words)}"
+    full_stop = "" if words.rstrip().endswith((".", "!", "?")) else "."
+    return f"You said: {_quote(words)}{full_stop}"
 
 
 def cite(evidence_id: str, weight: float, reason: str, explanation: str = "", *, confidence: float = 0.9) -> Estimate:

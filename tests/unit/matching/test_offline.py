@@ -35,6 +35,8 @@ MATCHER = OfflineMatcher()
         ("playing chess", "Chess", True),
         ("horror movies", "Horror", True),
         ("playing chess", "No chess", False),
+        ("Go", "Go", True),
+        ("Go", "Go bowling", False),
         ("fish", "Fishing", False),
         ("mushrooms", "Pizza without mushrooms", False),
         ("jazz", "Pizza", False),
@@ -136,3 +138,13 @@ async def test_an_erasure_leaves_no_text_in_the_vector_cache(during_embedding: b
 async def test_all_scoring_shares_one_thread_off_the_event_loop() -> None:
     (thread,) = set(await asyncio.gather(*(run_scoring(threading.get_ident) for _ in range(20))))
     assert thread != threading.get_ident()
+
+
+@pytest.mark.parametrize(
+    ("question", "applies"),
+    [("Birthday cake: lemon or carrot?", True), ("Soup: leek or carrot?", False), ("Cake or carrot?", False)],
+)
+async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, applies: bool) -> None:
+    request = make_request(make_profile(Preference(subject="carrot cake", score=-1)), "carrot", question=question)
+    (found,) = (await MATCHER.match(request)).assessments
+    assert (found.estimate is not None) == applies
