@@ -17,6 +17,7 @@ from typing import override
 
 from pydantic import ValidationError
 
+from actors.chat.confirmation import USE_THE_FORM
 from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
@@ -52,9 +53,15 @@ __all__ = ["Answer", "Decision", "Twin", "decide"]
 _FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "Without an LLM, a twin understands only plain sentences, such as “I love pizza” and “What do I like?”"
 _HOW_TO_CONFIRM = (
-    "Give it any missing allergy, diet or access need in plain words, such as “I am vegan”, and call "
-    "`confirm_limits()`. Until then, decisions about food or a place are provisional."
+    "See `twin.unread`, or print the twin. If an allergy, diet or access need is missing, add it in plain words, "
+    'as in `twin.learn("I am vegan.")`. Then call `twin.confirm_limits()`. '
+    "Until then, decisions about food or a place are provisional."
 )
+_WITHOUT_THE_PAGE = {
+    ABILITIES: _OFFLINE,
+    ONLY_SEARCHED: _OFFLINE,
+    USE_THE_FORM: "state the limit in a plain sentence of its own",
+}
 _MAX_UNREAD_SHOWN = 10
 _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as a hard limit.",
@@ -161,15 +168,13 @@ class Twin:
         cautions = run_blocking(self._import_files(files))
         for caution in sorted(cautions):
             _warn(f"{self.name}: {_CAUTIONS[caution]}")
-        if files and not (self.core.model or self.profile.current or self.profile.busy):
-            _warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
         if self.profile.has_unread:
             self._warn_of_unread()
+        elif files and not (self.core.model or self.profile.current or self.profile.busy):
+            _warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
 
     def ask(self, message: str) -> Answer:
-        """Chat with the twin as its person. It remembers the conversation.
-
-        A message that ends with "?" adds nothing to the profile. What any other message states is recorded.
+        """Chat with the twin as its person. It remembers the conversation, and records what a message states.
 
         Raises:
             ValueError: The message is empty.
@@ -179,12 +184,14 @@ class Twin:
             raise ValueError('Give a message: twin.ask("What do I like?").')
 
         unread = self.unread
-        is_question = message.rstrip().endswith("?")
-        answer = run_blocking(self.core.chat(message, record=not is_question))
+        answer = run_blocking(self.core.chat(message))
         if answer.kind == "unanswered":
             raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
 
-        text = answer.text.replace(ABILITIES, _OFFLINE).replace(ONLY_SEARCHED, _OFFLINE)  # They point to the web page.
+        text = answer.text
+        for advice, replacement in _WITHOUT_THE_PAGE.items():
+            text = text.replace(advice, replacement)
+
         if self.unread != unread and self.profile.has_unread:
             self._warn_of_unread()
         return Answer(text, answer.evidence)
@@ -231,7 +238,7 @@ class Twin:
 
     def _warn_of_unread(self) -> None:
         """Warn that the twin may lack a limit, and say how to settle that."""
-        _warn(f"{self.name}'s twin did not understand all of their text: print it to see which. {_HOW_TO_CONFIRM}")
+        _warn(f"{self.name}'s twin did not understand all of their text. {_HOW_TO_CONFIRM}")
 
     def _parse_source(self, source: str | Path) -> list[ParsedFile]:
         """Parse a text, a file or the files of a folder."""

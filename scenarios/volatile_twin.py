@@ -264,14 +264,10 @@ class VolatileTwin:
         )
         return build_message_event(turn)
 
-    async def chat(self, text: str, *, record: bool) -> Answer:
-        """Journal the person's next chat message, and return the twin's answer.
-
-        What the message states is added to the profile only if `record` is set.
-        """
+    async def chat(self, text: str) -> Answer:
+        """Journal the person's next chat message, and return the twin's answer."""
         had_unread = self.twin.memory.fold.state.unread.covers_messages
         message = await self.build_message(text, "chat", self.tick())
-        message = message.replace(event=message.event.replace(needs_extraction=record))
         await self.journal.append([message], new_transaction())
         answer = await self.twin.reply("chat", message.event.message_id)
         await self.twin.memory.observe([])

@@ -25,15 +25,16 @@ from parley.schedule import Interval, expand
 PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
 LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
 
+USE_THE_FORM = "use the form for limits"
 NOTHING_RECORDED = (
     "I changed nothing in your profile, but I keep the message for search. "
-    "If it should rule options out, use the form for limits."
+    f"If it should rule options out, {USE_THE_FORM}."
 )
 NOTHING_READ = (
     "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”. "
-    "To rule something out, use the form for limits. To search, ask a question."
+    f"To rule something out, {USE_THE_FORM}. To search, ask a question."
 )
-REST_NOT_RECORDED = "I recorded nothing from the rest of your message. To rule something out, use the form for limits."
+REST_NOT_RECORDED = f"I recorded nothing from the rest of your message. To rule something out, {USE_THE_FORM}."
 NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
@@ -44,7 +45,7 @@ STILL_COUNTS = (
     'To turn it off, say "do not use this".'
 )
 _VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
-MESSAGE_WAITS = "Your message waits in the queue, unread. To rule something out now, use the form for limits."
+MESSAGE_WAITS = f"Your message waits in the queue, unread. To rule something out now, {USE_THE_FORM}."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."

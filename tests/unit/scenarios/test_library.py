@@ -128,7 +128,7 @@ def test_only_the_persons_own_lines_of_a_chat_count(tmp_path: Path) -> None:
         assert list_quotes(Twin("Zed", chat)) == []
     assert "one of Kim, Mo, set `aliases`" in str(caught[0].message)
     assert caught[0].filename == __file__
-    assert "found no view or limit" in str(caught[1].message)
+    assert "did not understand all" in str(caught[1].message)
 
 
 def test_an_unreadable_file_is_skipped_in_a_folder_and_refused_alone(tmp_path: Path) -> None:
@@ -216,3 +216,33 @@ def test_a_forgotten_allergy_that_is_stated_again_is_not_taken_for_safe() -> Non
 
     assert [sentence.is_restated for sentence in ana.profile.unread] == [True]
     assert "Provisional" in decide("Peanut satay or pizza?", [ana]).record
+
+
+def test_a_question_that_may_hold_a_limit_is_unread() -> None:
+    ana = Twin("Ana")
+    question = "Can you remember that I can't have gluten?"
+    with pytest.warns(UserWarning, match="confirm_limits"):
+        ana.ask(question)
+    assert ana.unread == [question]
+
+
+def test_understood_text_without_an_entry_warns() -> None:
+    with pytest.warns(UserWarning, match="found no view or limit"):
+        Twin("Ana", "I'm not allergic to nuts.")
+
+
+def test_unread_text_brings_one_warning_that_says_what_to_call() -> None:
+    with pytest.warns(UserWarning, match="twin.unread.*twin.confirm_limits") as caught:
+        Twin("Ana", "Chocolate all the way!")
+    assert len(caught) == 1
+
+
+@pytest.mark.parametrize("message", ["Prawns put me in hospital.", "I like tea. Prawns put me in hospital."])
+def test_an_answer_points_to_no_form(message: str) -> None:
+    assert "To rule something out, state the limit" in Twin("Ana").ask(message).text
+
+
+def test_a_ranking_explains_itself_in_sentences() -> None:
+    answer = Twin("Ana", "I love Python", "Dislikes:\n- Java").ask("Python or Java?")
+    assert "You said: “I love Python”. I go by what you told me" in answer.text
+    assert "Java: 1 of 5. Does not like Java. I go by" in answer.text
