@@ -152,7 +152,8 @@ class Twin:
     ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer somebody who has these `projects` in common with the person as an inquiry there, and log it.
 
-        A message that names one of them is answered for that one alone.
+        A message that names one of them is answered for that one alone. The log gets only the person's own words,
+        because the answer may also quote what others can take back.
         """
         sent = message.event
         projects = [project for project in projects if project == sent.project] or projects
@@ -163,10 +164,7 @@ class Twin:
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         ids = {source.id for source in said}
         allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
-        read = [*answer.read, *(cited.id for cited in answer.evidence)]
-        await self._log_briefing(
-            allowing.project, said, sent.sender, question=sent.content, answer=answer.text, read=read
-        )
+        await self._log_briefing(allowing.project, said, sent.sender, question=sent.content)
         return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:

@@ -179,7 +179,7 @@ class DisclosureRecord(Value):
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
         program: The planner ID of an asker that is no person.
         said: The wordings that the asker got for the first time that day. Each is erased with its entry or post.
-        answer: What the twin answered. It is erased with the asker, and with any of `named`.
+        answer: What the twin answered to an inquiry. It is erased with the asker, and with any of `named`.
     """
 
     project: str

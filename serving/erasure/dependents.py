@@ -63,11 +63,9 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[s
 
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
-    """Erase the chat answers that cite or have read one of these event IDs, also in disclosure logs."""
+    """Erase the chat answers that cite or have read one of these event IDs. Anybody may have asked."""
     for stored in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
         await rewrite.replace(stored, blank_answer(stored.event))
-    for logged in select(await rewrite.fetch_events("twin_events_citing", ids=cited), Disclosed):
-        await rewrite.replace(logged, logged.event.replace(record=logged.event.record.replace(answer="")))
 
 
 async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:

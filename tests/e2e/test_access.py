@@ -2,7 +2,9 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from io import BytesIO
 from typing import Any
+from zipfile import ZipFile
 
 import pytest
 from websockets.exceptions import InvalidStatus
@@ -231,6 +233,37 @@ def test_a_brief_is_logged_in_words_until_they_are_erased(signed_in: SignedIn, c
     client.api.erase_memory(asked, entry.id)
     [logged] = client.api.list_disclosures(asked)
     assert logged.words.said == ["I love tea."]
+
+
+def test_a_members_chat_logs_only_own_words_until_they_are_erased(signed_in: SignedIn, client: ApiClient) -> None:
+    asker, asked, poster = (client.create_person(f"{role}-chat") for role in ("asker", "asked", "poster"))
+    project = client.create_project("logged-chat", asker, asked, poster)
+    client.ask(asked, "I love karaoke.")
+    client.api.change_disclosure(asked, project, mode="speak_for_me")
+    post = signed_in(poster).api.post_message(project, text="The spare key is under the flowerpot.")
+
+    def read_export() -> bytes:
+        with ZipFile(BytesIO(client.http.get(f"/people/{asked}/export").content)) as export:
+            return b"".join(map(export.read, export.namelist()))
+
+    assert "flowerpot" in str(signed_in(asker).ask(asked, "Where is the spare key?"))
+    signed_in(asker).ask(asked, "Do you like karaoke?")
+    log = {logged.question: logged.words.said for logged in client.api.list_disclosures(asked)}
+    assert log == {"Where is the spare key?": [], "Do you like karaoke?": ["I love karaoke."]}
+
+    signed_in(asked).api.leave_project(project, asked)
+    signed_in(poster).api.withdraw_message(project, post.id)
+    assert b"flowerpot" not in read_export()
+
+    [entry] = client.api.get_profile(asked).entries
+    client.api.erase_memory(asked, entry.id)
+    assert [logged.words.said for logged in client.api.list_disclosures(asked)] == [[], []]
+    assert b"spare key" in read_export()
+
+    client.http.delete(f"/people/{asker}").raise_for_status()
+    export = read_export()
+    assert b"spare key" not in export
+    assert b"karaoke" not in export
 
 
 def test_an_inquiry_is_logged_until_its_asker_is_erased(signed_in: SignedIn, client: ApiClient) -> None:

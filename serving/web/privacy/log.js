@@ -45,7 +45,7 @@ function renderItem(item, project) {
     ".stack.disclosed",
     renderTitle(item),
     h("small", joinParts(formatDate(at), project, asker, others)),
-    isSilent && h("small", "It told the others nothing."),
+    isSilent && h("small", brief ? "It quoted nothing of yours." : "It told the others nothing."),
     renderLines("It said", words.said),
     words.has_hidden && h("small", "It posted words that have since been withdrawn or hidden."),
     renderLines("The plan’s review may quote", words.quotable),
