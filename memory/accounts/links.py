@@ -19,7 +19,7 @@ class InvitationLink(Value):
 
     Attributes:
         rooms: The IDs of the rooms to which it leads: the open ones, newest first. While none is open, it leads to the
-            latest that has closed, so that a latecomer sees the result, or else to a draft.
+            last that was put to it, so that a latecomer sees the result, or nowhere if that was cancelled or deleted.
         person: Who made it. None for the local owner.
         needs_approval: Somebody who may know it was removed or declined, so the organiser approves each further seat.
     """
@@ -84,6 +84,11 @@ class LinkStore:
         return await self._postgres.fetch_records(
             InvitationLink, "invitation_links", secret=None, project=project, now=self._clock.now()
         )
+
+    async def find_own_result(self, id: str, person: str) -> str | None:
+        """Return the ID of a link's latest closed room in which a person has a seat, if there is one."""
+        rows = await self._postgres.fetch_all("own_result_of_link", id=id, person=person)
+        return rows[0][0] if rows else None
 
     async def list_for_room(self, room: str) -> dict[str, str | None]:
         """Return who made each working link to which a room was put, by the link's ID."""

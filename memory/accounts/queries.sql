@@ -131,16 +131,20 @@ ON CONFLICT DO NOTHING;
 
 -- Working links, each with the rooms to which it leads: see `InvitationLink`.
 -- name: invitation_links
-SELECT id, secret, l.project, role, coalesce(open, latest[:1], '{}'), person, expires_at, needs_approval
+SELECT id, secret, l.project, role, coalesce(open, latest, '{}'), person, expires_at, needs_approval
 FROM invitation_link l, LATERAL (
     SELECT array_agg(room_id ORDER BY number DESC) FILTER (WHERE status = 'open') AS open,
-           array_agg(room_id ORDER BY status = 'draft', number DESC) AS latest
+           array_agg(room_id) FILTER (WHERE number = (SELECT max(number) FROM link_room WHERE link = l.id)) AS latest
     FROM link_room, split_part(stream, '/', 2) AS room_id,
          LATERAL (SELECT status FROM room WHERE stream = link_room.stream LIMIT 1) r
     WHERE link = l.id AND status <> 'cancelled'
 ) AS rooms
 WHERE (secret = %(secret)s OR l.project = %(project)s) AND secret IS NOT NULL AND expires_at > %(now)s
 ORDER BY expires_at DESC, id;
+
+-- name: own_result_of_link
+SELECT split_part(stream, '/', 2) FROM link_room l JOIN room r USING (stream) JOIN seats_of(%(person)s) s USING (stream)
+WHERE link = %(id)s AND r.status = 'closed' AND s.is_current ORDER BY l.number DESC LIMIT 1;
 
 -- name: makers_of_room_links
 SELECT id, person FROM link_room JOIN invitation_link ON id = link

@@ -74,7 +74,7 @@ INDIRECTLY_ERASED_TABLES = {
     "decision": "derived from rooms and context entries, and again when an erasure changes those",
     "decision_link": "IDs: deleted with the later decision",
     "decision_backlog": "IDs: deleted when their decisions have been derived",
-    "link_room": "IDs: deleted with the link or the room",
+    "link_room": "IDs: deleted with the link, and a room's with that room",
     "project_note": "an index of context entries: deleted with their events",
     "notification_outbox": "positions in a room's stream: deleted with the room",
     "project_term": "the words of a project's texts: a trigger removes them with their event",

@@ -1,10 +1,11 @@
 -- The rooms that a link's maker has put to it, in the order of `number`.
+-- A deleted room leaves its row without a stream, so that no earlier room becomes the latest.
 CREATE TABLE link_room (
     link           text NOT NULL REFERENCES invitation_link ON DELETE CASCADE,
-    stream         text NOT NULL REFERENCES stream (address) ON DELETE CASCADE,
-    number         bigserial,
+    stream         text REFERENCES stream (address) ON DELETE SET NULL,
+    number         bigserial PRIMARY KEY,
     transaction_id text NOT NULL,
-    PRIMARY KEY (link, stream)
+    UNIQUE (link, stream)
 );
 CREATE INDEX ON link_room (stream);
 

@@ -210,6 +210,8 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     )
     if link.role == "member":
         return invitation
+    if person and not link.rooms and (own := await services.links.find_own_result(link.id, person)):
+        link = link.replace(rooms=(own,))
 
     histories = await load_invited_rooms(link, person, services)
     invitation.rooms = [await _present_room(history, person, services) for history in histories]

@@ -61,10 +61,25 @@ def test_closing_cancelling_or_deleting_a_room_leaves_the_others(choir: Choir) -
     assert list_rooms(choir, link) == [kept]
     assert_problem(choir.join("lea", link, room=closed), 409)
 
-    choir["ana"].api.change_room(kept, cancelled=True)
-    assert list_rooms(choir, link) == [closed]
-    choir["ana"].api.delete_room(closed)
-    assert_problem(choir.join("lea", link), 409)
+
+@pytest.mark.parametrize("ending", ["cancelled", "deleted"])
+def test_only_a_seat_leads_back_to_an_earlier_result(choir: Choir, ending: str) -> None:
+    first = choir.ask()
+    link = choir.make_link(first)
+    choir.decide(first)
+    choir.join("lea", link).raise_for_status()
+    second = ask_again(choir, first)
+    choir.join("gus", link).raise_for_status()
+    if ending == "cancelled":
+        choir["ana"].api.change_room(second, cancelled=True)
+    else:
+        choir["ana"].api.delete_room(second)
+
+    assert_problem(choir.join("gus", link), 409)
+    assert_problem(choir.join("hal", link, room=first), 409)
+    assert list_rooms(choir, link) == [first]
+    choir.change_seat("DELETE", "lea", first).raise_for_status()
+    assert_problem(preview(choir, link), 409)
 
 
 def test_only_its_maker_puts_a_room_to_a_link(choir: Choir) -> None:
