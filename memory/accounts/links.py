@@ -148,8 +148,11 @@ class SeatStore(PostgresStore):
         rows = await self._postgres.fetch_all("room_readers", project=project, stream=room_address(room))
         return {person for (person,) in rows}
 
-    async def list_guests(self, room: str) -> dict[str, str]:
-        """Return the ID of the link by which each guest of a room came, by their UID."""
+    async def list_welcome_guests(self, room: str) -> dict[str, str]:
+        """Return the ID of the link by which each guest of a room came, by their UID.
+
+        Whoever was removed or declined in another room of that link is left out, until they are let in again.
+        """
         return dict(await self._postgres.fetch_all("room_guests", stream=room_address(room)))
 
     async def put_request(self, project: str, room: str, request: SeatRequest, organiser: str | None) -> None:
@@ -181,4 +184,6 @@ class SeatStore(PostgresStore):
 
         In any other room their departure is an event, and the trigger `track_seats` does this.
         """
-        await self._postgres.execute("drop_link_seat", stream=room_address(room), person=person, is_removed=is_removed)
+        if is_removed:
+            await self._postgres.execute("turn_guest_away", stream=room_address(room), person=person)
+        await self._postgres.execute("drop_link_seat", stream=room_address(room), person=person)

@@ -175,7 +175,8 @@ SELECT person FROM link_seat WHERE project = %(project)s AND stream = %(stream)s
 
 -- name: room_guests
 SELECT person, link FROM link_seat s
-WHERE stream = %(stream)s AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (s.project, s.person));
+WHERE stream = %(stream)s AND NOT is_turned_away
+  AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (s.project, s.person));
 
 -- name: put_seat_request
 INSERT INTO seat_request AS r (stream, person, project, link, vote, seen_version, transaction_id)
@@ -191,13 +192,16 @@ WHERE stream = %(stream)s AND person = coalesce(%(person)s, person) ORDER BY num
 -- name: decline_seat_request
 WITH declined AS (
     UPDATE seat_request SET is_declined = true, vote = NULL WHERE stream = %(stream)s AND person = %(person)s RETURNING link
+), other_seats AS (
+    UPDATE link_seat SET is_turned_away = true WHERE person = %(person)s AND link IN (SELECT link FROM declined)
 )
 UPDATE invitation_link SET needs_approval = true WHERE id IN (SELECT link FROM declined);
 
+-- name: turn_guest_away
+SELECT turn_away(stream, person) FROM link_seat WHERE stream = %(stream)s AND person = %(person)s;
+
 -- name: drop_link_seat
-WITH dropped AS (DELETE FROM link_seat WHERE stream = %(stream)s AND person = %(person)s RETURNING stream)
-UPDATE invitation_link SET needs_approval = true
-WHERE %(is_removed)s AND id IN (SELECT link FROM link_room JOIN dropped USING (stream));
+DELETE FROM link_seat WHERE stream = %(stream)s AND person = %(person)s;
 
 -- name: drop_link_seats
 WITH seats AS (DELETE FROM link_seat WHERE project = %(project)s AND link = %(link)s)

@@ -19,20 +19,34 @@ UPDATE invitation_link SET role = CASE WHEN stream IS NULL THEN 'member' ELSE 'g
 ALTER TABLE invitation_link ALTER role SET NOT NULL, DROP stream;
 ALTER TABLE person DROP invited_to_stream;
 
+-- The guest was since removed from another room of this link, or declined there. Asking again leaves them out.
+ALTER TABLE link_seat ADD is_turned_away boolean NOT NULL DEFAULT false;
+
+-- Call it before the seat is deleted. Whoever is removed could come back under another name, so the room's links need approval.
+CREATE FUNCTION turn_away(room text, removed text) RETURNS void LANGUAGE sql
+BEGIN ATOMIC
+    UPDATE invitation_link SET needs_approval = true WHERE id IN (SELECT link FROM link_room WHERE stream = room);
+    UPDATE link_seat SET is_turned_away = true WHERE person = removed AND link IN (
+        SELECT link FROM link_room WHERE stream = room
+        UNION SELECT link FROM link_seat WHERE (stream, person) = (room, removed));
+END;
+
 -- Runs in the submission's transaction, so a guest has access exactly as long as they have a seat.
--- Whoever is removed could come back under another name, so the room's links then need approval.
 CREATE OR REPLACE FUNCTION track_seats() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
     change jsonb := NEW.payload -> 'submission';
 BEGIN
+    IF change ->> 'kind' = 'remove' THEN
+        PERFORM turn_away(NEW.stream, change ->> 'person');
+    END IF;
     DELETE FROM seat_request WHERE (stream, person) = (NEW.stream, change ->> 'person');
     DELETE FROM link_seat WHERE (stream, person) = (NEW.stream, change ->> 'person');
     IF change ->> 'link' IS NOT NULL THEN
         INSERT INTO link_seat (stream, person, project, link, transaction_id)
         SELECT stream, change ->> 'person', payload #>> '{config,proposal,project}', change ->> 'link', NEW.transaction_id
         FROM event WHERE stream = NEW.stream AND kind = 'opened';
-    ELSIF change ->> 'kind' = 'remove' THEN
-        UPDATE invitation_link SET needs_approval = true WHERE id IN (SELECT link FROM link_room WHERE stream = NEW.stream);
+        UPDATE link_seat SET is_turned_away = false
+        WHERE is_turned_away AND (person, link) = (change ->> 'person', change ->> 'link');
     END IF;
     RETURN NULL;
 END $$;

@@ -1509,6 +1509,8 @@ class PreviewOut(Model):
     timezone: str
     """The IANA zone in which the room would read days and hours."""
     understanding: Understanding
+    participants: list[str]
+    """Who would be asked."""
     keeps_link: bool
     """With `follows`: an invitation link of yours would lead to this room too."""
 

@@ -169,6 +169,7 @@ class PreviewOut(Schema):
     asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
+    participants: list[PersonId] = Field(description="Who would be asked.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
 
 
@@ -260,6 +261,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
+        participants=list(config.proposal.participants),
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )
 
@@ -272,7 +274,7 @@ async def _configure(body: RoomIn | PreviewIn, services: Services, access: Acces
     """
     fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
-    guests = await services.seats.list_guests(body.follows) if body.follows else {}
+    guests = await services.seats.list_welcome_guests(body.follows) if body.follows else {}
     if body.follows:
         earlier = await _load_followed(body.follows, body, services)
         people = [person for person in earlier.participants if person in people or person in guests]
@@ -372,9 +374,9 @@ async def _store_follow_up(
     while the question was read.
     """
     room = config.proposal.room
-    guests = await services.seats.list_guests(earlier)
-    readers = await services.seats.list_readers(config.proposal.project, earlier)
-    if not readers.issuperset(config.proposal.participants):
+    guests = await services.seats.list_welcome_guests(earlier)
+    project = await services.adapters.registry.get_project(config.proposal.project)
+    if not {*project.members, *guests}.issuperset(config.proposal.participants):
         raise RequestError("One of these people has just left or been removed.", 409, "Ask again.")
     links = access.select_own_links(await services.links.list_for_room(earlier))
 

@@ -20,8 +20,14 @@ def choir(server: RunningServer) -> Iterator[Choir]:
         yield choir
 
 
-def ask_again(choir: Choir, room: str, by: str = "ana", key: str = "") -> str:
-    body = {"project": choir.id, "question": "Where?", "issues": offer("Hall", "Park"), "follows": room, "expected": 9}
+def ask_again(choir: Choir, room: str, by: str = "ana", key: str = "", expected: int = 9) -> str:
+    body = {
+        "project": choir.id,
+        "question": "Where?",
+        "issues": offer("Hall", "Park"),
+        "follows": room,
+        "expected": expected,
+    }
     response = choir[by].http.post("/rooms", json=body, headers={"Idempotency-Key": key or uuid4().hex})
     return response.raise_for_status().json()["room_id"]
 
@@ -150,6 +156,28 @@ def test_whoever_was_turned_away_needs_approval_for_the_next_room(choir: Choir, 
     ask_again(choir, first)
     assert choir.join("gus", link).json()["role"] == "waiting"
     assert list_seats(choir, "gus") == set()
+
+
+@pytest.mark.parametrize("case", ["removed", "declined", "removed after cancelling"])
+def test_asking_again_leaves_out_a_guest_whom_another_room_turned_away(choir: Choir, case: str) -> None:
+    first = choir.ask(others=("ben",))
+    link = choir.make_link(first)
+    second = ask_again(choir, first, expected=2 if case == "declined" else 9)
+    choir.join("gus", link).raise_for_status()
+    choir.join("hal", link, room=first).raise_for_status()
+    if case == "removed after cancelling":
+        choir["ana"].api.change_room(second, cancelled=True)
+    choir.change_seat("DELETE", "gus", second).raise_for_status()
+
+    planned = choir["ana"].api.preview_room(project=choir.id, question="Tea or coffee?", follows=first)
+    assert set(planned.participants) == set(map(choir.uid, ("ana", "ben", "hal")))
+    third = ask_again(choir, first)
+    assert list_seats(choir, "gus") == {first}
+    assert list_seats(choir, "hal") == {first, third}
+
+    assert choir.join("gus", link, room=third).json()["role"] == "waiting"
+    choir.change_seat("PUT", "gus", third).raise_for_status()
+    assert ask_again(choir, first) in list_seats(choir, "gus")
 
 
 def test_leaving_does_not_undo_a_removal(choir: Choir) -> None:

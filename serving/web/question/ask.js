@@ -150,12 +150,13 @@ async function loadPeople(me, project, earlier) {
 
 /** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
 function renderPreview(
-  { me, question, project: existing, earlier, names, guests, isListed },
+  { me, question, project: existing, earlier, names: allNames, guests, isListed },
   preview,
   votingRules,
   goBack,
 ) {
   const { title, understanding } = preview;
+  const names = Object.fromEntries(Object.entries(allNames).filter(([uid]) => preview.participants.includes(uid)));
   const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
