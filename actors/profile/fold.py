@@ -90,10 +90,10 @@ class _LastMessage(BaseModel):
 
 
 class _CalendarFile(BaseModel):
-    """An uploaded calendar: the journal IDs of its appointments, its latest stamp, and when it was read."""
+    """An uploaded calendar: the journal IDs of its appointments, and when it was last edited and read."""
 
     appointments: tuple[str, ...]
-    stamp: datetime | None
+    edited_at: datetime | None
     read_at: datetime
 
 
@@ -449,7 +449,9 @@ class ProfileFold:
 
         listed = (state.busy.get(id) or state.replaced.busy.get(id) for id in file.appointments)
         occurrences = (Occurrence(known.busy.title, known.busy.end, known.repeats) for known in listed if known)
-        return calendar if is_in_use(occurrences, file.stamp, file.read_at) else calendar.replace(end=calendar.start)
+        if is_in_use(occurrences, file.edited_at, file.read_at):
+            return calendar
+        return calendar.replace(end=calendar.start)
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
         """List the visible appointments and bookings by their start.
@@ -557,7 +559,9 @@ class ProfileFold:
             if covered.start == covered.end and not covered.is_stale:  # disconnected
                 return
         elif covered.origin.is_whole and not covered.origin.states_period:
-            file = _CalendarFile(appointments=tuple(covered.appointments), stamp=covered.origin.stamp, read_at=read_at)
+            revisions = filter(None, covered.appointments.values())  # 0.3.0 stored only these.
+            edited_at = covered.origin.edited_at or max(revisions, default=covered.origin.stamp)
+            file = _CalendarFile(appointments=tuple(covered.appointments), edited_at=edited_at, read_at=read_at)
             state.calendar_files[event_id] = file
 
         state.calendars[event_id] = CalendarSpan(

@@ -227,6 +227,7 @@ class CalendarOrigin(Value):
         is_whole: It is an export, and not an invitation or a list of changes.
         is_fetched: A connected source has delivered it.
         stamp: When it was fetched, or else the latest stamp of its events.
+        edited_at: When an event was last added or changed. If none says, it is `stamp`, which an export may renew.
         period: The [start, end) in which an event that it lacks does not exist, if there is one.
         states_period: The source gives that period. Otherwise its events show it.
         own_series: The UIDs of its events without an organiser or attendees.
@@ -238,6 +239,7 @@ class CalendarOrigin(Value):
     is_whole: bool = False
     is_fetched: bool = False
     stamp: AwareDatetime | None = None
+    edited_at: AwareDatetime | None = None
     period: tuple[AwareDatetime, AwareDatetime] | None = None
     states_period: bool = False
     own_series: tuple[str, ...] = ()

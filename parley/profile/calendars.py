@@ -75,11 +75,11 @@ class Occurrence(NamedTuple):
     repeats: bool
 
 
-def is_in_use(occurrences: Iterable[Occurrence], stamp: datetime | None, read_at: datetime) -> bool:
+def is_in_use(occurrences: Iterable[Occurrence], edited_at: datetime | None, read_at: datetime) -> bool:
     """Return whether a calendar had a recent or upcoming appointment when it was read. Only then are its gaps free.
 
     A series goes on after its calendar is abandoned. So a yearly one, such as a birthday, never counts, and no other
-    does if the calendar's latest `stamp` is over a year old.
+    does if the calendar was last edited over a year before.
     """
     series = Counter[str]()
     for occurrence in occurrences:
@@ -89,7 +89,7 @@ def is_in_use(occurrences: Iterable[Occurrence], stamp: datetime | None, read_at
             return True
         series[occurrence.title] += 1
 
-    is_old = stamp is not None and stamp < read_at - _MAX_SERIES_AGE
+    is_old = edited_at is not None and edited_at < read_at - _MAX_SERIES_AGE
     return not is_old and any(count > _MAX_YEARLY_OCCURRENCES for count in series.values())
 
 

@@ -196,7 +196,7 @@ def _has_ended(
     if not calendar.walk("VEVENT"):
         return not origin.states_period
     occurrences = (Occurrence(event.title, event.end, bool(event.recurrence)) for event in events)
-    return not is_in_use(occurrences, origin.stamp, options.now)
+    return not is_in_use(occurrences, origin.edited_at, options.now)
 
 
 def _collect_uids(events: Sequence[Any], unreadable: Sequence[UnreadableEvent] = ()) -> set[str]:
@@ -213,8 +213,7 @@ def _describe_origin(
     """Describe which calendar an export is of and how recent it is, for comparison with other exports."""
     events: list[Any] = calendar.walk("VEVENT")
     id = identity.id or _build_calendar_id(calendar, name)
-    values = (getattr(event.get(field), "dt", None) for event in events for field in ("DTSTAMP", "LAST-MODIFIED"))
-    stamps = [value.replace(tzinfo=value.tzinfo or UTC) for value in values if isinstance(value, datetime)]
+    stamp = options.now if identity.is_fetched else _find_latest(events, "DTSTAMP", "LAST-MODIFIED")
     own_uids = _collect_uids([event for event in events if "ORGANIZER" not in event and "ATTENDEE" not in event])
     has_address = id.startswith("google:") and re.fullmatch(r"\S+@\S+\.\w+", id) is not None
 
@@ -222,11 +221,19 @@ def _describe_origin(
         id=id,
         is_identified=identity.is_fetched or has_address or bool(_get_header(calendar, "X-WR-RELCALID")),
         is_fetched=identity.is_fetched,
-        stamp=options.now if identity.is_fetched else max(stamps, default=None),
+        stamp=stamp,
+        edited_at=_find_latest(events, "LAST-MODIFIED", "CREATED") or stamp,
         states_period=identity.is_fetched or _states_range(calendar),
         own_series=() if identity.is_fetched else tuple(sorted(map(hash_uid, own_uids))),
         unreadable=tuple(sorted({hash_uid(event.name) for event in unreadable})),
     )
+
+
+def _find_latest(events: Sequence[Any], *fields: str) -> datetime | None:
+    """Return the latest time in these fields of any event, or None if there is none."""
+    values = (getattr(event.get(field), "dt", None) for event in events for field in fields)
+    times = [value.replace(tzinfo=value.tzinfo or UTC) for value in values if isinstance(value, datetime)]
+    return max(times, default=None)
 
 
 def _states_range(calendar: Calendar) -> bool:

@@ -20,7 +20,9 @@ from tests.unit.parsers.calendars import export
 OLD = "SUMMARY:Dentist\nDTSTART:20190610T060000Z\nDTEND:20190610T070000Z"
 BIRTHDAY = "SUMMARY:Mum\nDTSTART;VALUE=DATE:20190620\nRRULE:FREQ=YEARLY\nDTSTAMP:20260601T000000Z"
 WEEKLY = f"{OLD}\nRRULE:FREQ=WEEKLY"
-ENDED = [(), (OLD,), (OLD, BIRTHDAY), (f"{WEEKLY}\nDTSTAMP:20190701T000000Z",)]
+EXPORTED_TODAY = f"{WEEKLY}\nDTSTAMP:20260601T000000Z"
+ABANDONED = f"{EXPORTED_TODAY}\nLAST-MODIFIED:20190701T000000Z"
+ENDED = [(), (ABANDONED,), (OLD,), (OLD, BIRTHDAY), (f"{WEEKLY}\nDTSTAMP:20190701T000000Z",)]
 
 
 def check_tomorrow(document: ParsedDocument) -> str:
@@ -34,7 +36,7 @@ def check_tomorrow(document: ParsedDocument) -> str:
     return check_interval(fold.profile, Interval(start=start, end=start + timedelta(hours=1))).status
 
 
-@pytest.mark.parametrize("events", ENDED)
+@pytest.mark.parametrize("events", [*ENDED, (f"{EXPORTED_TODAY}\nCREATED:20190601T000000Z",)])
 def test_an_ended_calendar_shows_no_free_time_and_says_so(events: tuple[str, ...]) -> None:
     document = export(*events)
     assert check_tomorrow(document) == "unknown"
@@ -44,12 +46,21 @@ def test_an_ended_calendar_shows_no_free_time_and_says_so(events: tuple[str, ...
 @pytest.mark.parametrize("events", ENDED)
 def test_the_period_that_an_earlier_version_stored_for_it_does_not_count(events: tuple[str, ...]) -> None:
     document = export(*events)
-    stored = document.calendar.replace(end=NOW + timedelta(days=60))
+    stored = document.calendar.replace(
+        end=NOW + timedelta(days=60), origin=document.calendar.origin.replace(edited_at=None)
+    )
     assert check_tomorrow(document.replace(calendar=stored)) == "unknown"
 
 
 @pytest.mark.parametrize(
-    "event", [OLD.replace("201906", "202605"), OLD.replace("201906", "202609"), f"{WEEKLY}\nDTSTAMP:20260501T000000Z"]
+    "event",
+    [
+        OLD.replace("201906", "202605"),
+        OLD.replace("201906", "202609"),
+        f"{WEEKLY}\nDTSTAMP:20260501T000000Z",
+        f"{EXPORTED_TODAY}\nCREATED:20190601T000000Z\nLAST-MODIFIED:20260101T000000Z",
+        f"{EXPORTED_TODAY}\nCREATED:00001231T000000Z",
+    ],
 )
 def test_a_calendar_in_use_shows_free_time(event: str) -> None:
     document = export(OLD, event)
@@ -63,7 +74,7 @@ def test_an_ended_outlook_table_shows_no_free_time() -> None:
     assert document.calendar.end == document.calendar.start
 
 
-@pytest.mark.parametrize(("events", "status"), [((), "free"), ((OLD,), "unknown")])
+@pytest.mark.parametrize(("events", "status"), [((), "free"), ((OLD,), "unknown"), ((ABANDONED,), "unknown")])
 def test_a_connected_calendar_may_be_empty_but_not_abandoned(events: tuple[str, ...], status: str) -> None:
     feed = calendar(*events).replace(b"BEGIN:VCALENDAR\r\n", f"{LIVE_HEADER}live-1\n".encode())
     assert check_tomorrow(parse_file("feed.ics", feed, make_parse_options())) == status
