@@ -7,7 +7,7 @@ from negotiation.confirmations import build_mediated_part, derive_question_id, n
 from negotiation.options.opinions import Opinions, Target
 from negotiation.outcomes.regret import UsefulRating
 from negotiation.outcomes.winner import TallyInput
-from negotiation.people.ballot_form import ANSWER_SCORES, CardAnswer, mark_mediated, mark_row
+from negotiation.people.ballot_form import ANSWER_SCORES, PUBLIC_VETO, CardAnswer, mark_mediated, mark_row
 from negotiation.people.ballot_paper import SKIP_CARD
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoomHistory
@@ -28,16 +28,17 @@ def deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions:
     for rating in ratings:
         if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
             hands[rating.person].add(rating.target)
-    return [_build_card(person, hand, inputs.opinions, submissions) for person, hand in hands.items() if hand]
+    return [_build_card(person, hand, inputs, submissions) for person, hand in hands.items() if hand]
 
 
-def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submissions: Submissions) -> Question:
+def _build_card(person: str, hand: Collection[Target], inputs: TallyInput, submissions: Submissions) -> Question:
     """Build the card that asks a person to rate the targets in `hand`.
 
     The rows are in the ballot's order, which says nothing about the count.
 
     Each cites the limits that are in doubt for it, so that a yes needs no second question.
     """
+    opinions = inputs.opinions
     proposal = opinions.proposal
     parts = [build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
     may_veto = bool(parts)
@@ -60,6 +61,8 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
         text += " “No” to a time or a task means the same."
     if doubted := [name_part(part) for part in parts if _is_in_doubt(person, part, opinions)]:
         text += f" “No” also rules out what may conflict with one of your limits: {join_phrases(doubted)}."
+        if not inputs.config.is_secret:
+            text += f" {PUBLIC_VETO}"
 
     moment = f"{submissions.version}:{len(submissions.list_votes(person))}"
     id = derive_question_id(person, moment, *(part.model_dump_json() for part in parts))

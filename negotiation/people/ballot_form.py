@@ -27,6 +27,10 @@ ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0,
 _DEFAULT_DAYS = 14
 _MAX_DAYS = 31
 IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
+PUBLIC_VETO = (
+    "Others see that “No”, and may guess at a limit. "
+    "To stay unnamed, leave it blank: if it would win, a private question follows."
+)
 CLEAR_YES = 3.5
 """From this score, an answer is a yes rather than an "if need be"."""
 

@@ -5,7 +5,7 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 
 from collections.abc import Iterable, Sequence
 
-from negotiation.people.ballot_form import IN_DOUBT, BallotRow
+from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotRow
 from parley.people import Project
 from parley.rooms.outcomes import Question
 from parley.rooms.public import DatedTask, GridRow, PlanReview, PublicMessage
@@ -116,14 +116,15 @@ def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
 
 def _report_ballot(ballot: OwnBallot) -> Json:
     """Report a ballot's options with the person's answers and their twin's suggestions, and any proposal."""
+    caution = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
     options = []
     for label, (_, row) in name_rows(ballot).items():
         fields = {"option": label, "answer": row.answer, "twin_suggests": row.suggested}
-        options.append(_drop_empty(fields | {"caution": IN_DOUBT if row.in_doubt else None}))
+        options.append(_drop_empty(fields | {"caution": caution if row.in_doubt else None}))
 
     proposal = ballot.proposal and ballot.proposal.model_dump(include={"id", "wording", "answer"}, exclude_none=True)
     if proposal and ballot.proposal and ballot.proposal.in_doubt:
-        proposal["caution"] = IN_DOUBT
+        proposal["caution"] = caution
     return _drop_empty({"options": options, "proposal": proposal, "notice": ballot.notice})
 
 

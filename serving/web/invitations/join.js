@@ -84,8 +84,8 @@ function renderJoinForm(me, token, invitation) {
   const send = h("button.primary", "Join");
   const ballot = createBallot(() => ballot.isEmpty() || fill(send, describeSending(ballot)));
   /** @param {Api.InvitationOut} current */
-  const showBallot = ({ ballot: sections, proposal, version, notice, timezone }) =>
-    ballot.show({ sections, proposal, version, notice }, timezone);
+  const showBallot = ({ ballot: sections, proposal, version, notice, secret, timezone }) =>
+    ballot.show({ sections, proposal, version, notice, secret }, timezone);
   /** @param {string} name */
   const register = async (name) =>
     me.signedOut

@@ -6,9 +6,11 @@ import { field, input, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
 import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
 
-/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice">} Paper */
+/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice" | "secret">} Paper */
 
 const IN_DOUBT = "May conflict with one of your limits. “No” rules it out.";
+const PUBLIC_VETO =
+  "If you rule out an option that “may conflict”, others may guess at a limit. To stay unnamed, leave it blank: if it would win, a private question follows.";
 
 /**
  * The twin's answers are filled in, but only what the person marks is read as their vote.
@@ -153,12 +155,14 @@ export async function acceptBallot(id, uid, version) {
 }
 
 /** @param {Paper} paper */
-function renderTerms({ sections, notice }) {
+function renderTerms({ sections, proposal, notice, secret }) {
+  const hasDoubts = proposal?.in_doubt || sections.flatMap(({ rows }) => rows).some((row) => row.in_doubt);
   const hasSuggestions = sections.flatMap(({ rows }) => rows).some(({ answer, suggested }) => suggested && !answer);
   const terms = [
     hasSuggestions &&
       "What your twin has filled in counts, and stays secret. Whatever you mark yourself becomes a vote.",
     notice,
+    hasDoubts && !secret && PUBLIC_VETO,
     sections.some(({ kind }) => kind === "day") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",
   ];

@@ -68,9 +68,12 @@ def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the
 def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = wren, _ = client.create_group("page-unnamed", {"wren": {}, "yuri": {}})
     client.ask(wren, "I am allergic to shellfish.")
-    room = client.open_room("page-unnamed", "Snack: prawns or apples?", people, wait_for_people=True)["room_id"]
+    room = client.open_room("page-unnamed", "Snack: prawns, dumplings or apples?", people, wait_for_people=True)[
+        "room_id"
+    ]
     tab.open_as(wren, f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("radiogroup", name="prawns").get_by_label("No", exact=True)).to_be_checked()
+    tab.expect_text("may guess at a limit")
     tab.mark("apples", "Yes")
     tab.press("Send my answer")
     expect(tab.page.get_by_role("row", name="Apples")).to_contain_text("1 yes")

@@ -217,6 +217,16 @@ async def test_yes_settles_only_the_doubts_on_its_card(rating: int, is_later: bo
     assert any(question.is_binding for question in questions) == is_asked
 
 
+@pytest.mark.parametrize("secret", [False, True])
+async def test_a_card_warns_that_a_public_no_may_reveal_a_limit(secret: bool) -> None:
+    poll = await Poll.open(
+        ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None, secret=secret
+    )
+    cards = await list_cards(poll)
+    warned = [person for person, card in cards.items() if "may guess at a limit" in card.text]
+    assert warned == ([] if secret else ["ana"])
+
+
 async def test_no_to_a_row_that_quotes_a_limit_is_a_veto() -> None:
     poll = await Poll.open(ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None)
     cards = await list_cards(poll)
