@@ -21,15 +21,31 @@ _ONLY_YOU = (
 )
 _THIS = r"(?:(?:all|any)(?: of)? )?(?:this|that|it)"
 _OTHERS = r"(?:any ?(?:one|body)|every(?:one|body)|people|them|him|her|(?:the|my) \w+)(?: else| at \w+)?"
-_SUBJECTS = ("i", "we", "they", "he", "she", "who", "people", "i just", "i really", "i also", "i still")
+_SUBJECTS = (
+    "i",
+    "we",
+    "they",
+    "he",
+    "she",
+    "who",
+    "people",
+    "i just",
+    "i really",
+    "i also",
+    "i still",
+    "i'd",
+    "i would",
+)
 _NO_SUBJECT = "".join(rf"(?<!\b{subject} )" for subject in _SUBJECTS)
 _DO_NOT = (
-    rf"\b(?:(?=do|never){_NO_SUBJECT}(?:don'?t|do not|never)|pls no|not to|(?:rather|better|best|let'?s|please|must|should|you) not|"
+    rf"\b(?:(?=do|never){_NO_SUBJECT}(?:don'?t|do not|never)|pls no|(?:promise|swear|me|you) not to|(?:rather|better|best|let'?s|please|you(?: must| should)?) not|"
     r"(?:you|u) (?:really )?(?:can'?t|can ?not|didn'?t|won'?t|mustn'?t|shouldn'?t)) (?:ever |you dare |go )?"
 )
 """Matches the start of a prohibition, but not "I don't" or "I can't"."""
+_WHAT_I_SAID = rf"(?: (?:about )?(?:{_THIS}|anything|what i|my|with {_OTHERS})|(?=\W*$))"
+"""With any other object, "don't share" may well be an opinion, as about a product's user data."""
 _TELL = (
-    r"(?:tell|mention|repeat|spread|forward|discuss|reveal|post|leak|blab)(?:ing)?|share|disclose|(?:talk|speak) (?:to \w+ )?about|(?:say|breathe) (?:anything|a word|a thing|\w+ (?:to|in front of))|"
+    rf"(?:tell|mention|blab)(?:ing)?|(?:(?:repeat|spread|forward|discuss|reveal|post|leak)(?:ing)?|share|disclose|(?:talk|speak) (?:to \w+ )?about){_WHAT_I_SAID}|(?:say|breathe) (?:anything|a word|a thing|\w+ (?:to|in front of))|"
     rf"pass {_THIS} (?:on|along)|bring (?:\w+ ){{0,3}}up|(?:put|write|send|say) (?:\w+ ){{1,3}}(?:in|on|to) (?:\w+ ){{0,2}}(?:group|chat|channel)|"
     rf"let (?:on|{_THIS} (?:get (?:out|around|back)|slip|leave)|(?:{_OTHERS}|\w+) (?:know|find out|hear))"
 )

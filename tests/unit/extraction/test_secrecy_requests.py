@@ -294,3 +294,18 @@ def test_request_with_own_subject_does_not_refer_back(message: str, refers_back:
 def test_request_covers_the_previous_message_or_sentence(wording: str) -> None:
     assert list_shared_texts(("Ana", SECRET), ("Ana", wording.lower())) == []
     assert find_confidential_spans(f"{SECRET} {wording}")[0][0] == 0
+
+
+@pytest.mark.parametrize(
+    "view",
+    [
+        "Profiles must not reveal income.",
+        "We should not share user data with advertisers.",
+        "Let's not post on Mondays.",
+        "Don't repeat last year's mistake.",
+        "We agreed not to mention prices on the website.",
+        "I'd never bring it up at work.",
+    ],
+)
+def test_a_view_on_what_to_publish_is_no_request(view: str) -> None:
+    assert not find_confidential_spans(view)
