@@ -119,14 +119,16 @@ def _find_asked(question: str) -> str:
 def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
     """Return the topics of each issue, by its name.
 
-    Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own.
+    Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own, and a
+    choice of film has none.
     """
     topics = find_topics(proposal)
     own = {issue.name: _read_issue(issue, proposal.question).intersection(topics) for issue in proposal.issues}
 
     found: dict[str, tuple[Topic, ...]] = {}
     for issue in proposal.issues:
-        elsewhere = set(chain(*own.values())) - own[issue.name] if own[issue.name] else set()
+        is_known = own[issue.name] or _asks_for_other_thing(issue.name)
+        elsewhere = set(chain(*own.values())) - own[issue.name] if is_known else set()
         if "food" in own[issue.name] and not any(map(_is_dish, _list_options(issue))):
             elsewhere.discard("place")
         found[issue.name] = tuple(topic for topic in topics if topic not in elsewhere)
