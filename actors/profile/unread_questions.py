@@ -11,7 +11,7 @@ CONFIRM = "that is all"
 DISMISS = "dismiss"
 
 _RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
-_MAX_NAMED = 3  # sources or passages in one question
+_MAX_NAMED = 3  # passages in one question
 
 
 def ask_about_unread(profile: Profile) -> list[Question]:
@@ -27,15 +27,15 @@ def _ask_to_confirm_limits(profile: Profile) -> Question:
     The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
     """
     names = list(dict.fromkeys(source.file or "your messages" for source in profile.unread_sources))
-    others = " and elsewhere" if len(names) > _MAX_NAMED else ""
+    others = " and elsewhere" if len(names) > 1 else ""
     failed = [sentence for sentence in profile.unread if not sentence.is_restated][:_MAX_NAMED]
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
-    lines = [f"Your twin did not understand everything in {', '.join(names[:_MAX_NAMED])}{others}."]
+    lines = [f"Your twin did not understand everything in {names[0]}{others}."]
     lines += [f"Not read: “{shorten(sentence.quote, 200, placeholder='…')}”" for sentence in failed]
     lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
-    lines.append("Is that all? If not, add the rest. Until you answer, results about food or a place are provisional.")
+    lines.append("Is that all? Until you answer, results about food or a place are provisional.")
     return Question(
         id=f"twin:limits:{profile.unread_sources[-1].since}",
         person=profile.person,

@@ -8,7 +8,8 @@ import { renderAudiences } from "./audiences.js";
 import { renderModes } from "./choice.js";
 import { renderLog } from "./log.js";
 
-const VISIBLE = 3; // wordings, and projects
+const VISIBLE_WORDINGS = 2;
+const VISIBLE_PROJECTS = 3;
 
 /**
  * Return the `element`, `show(profile)`, and the folded `log`, which loads when it is opened.
@@ -25,7 +26,7 @@ export async function createSharing(me, reload) {
   const wordings = h(".stack.spoken");
   /** @param {Api.ProfileOut} profile */
   const show = ({ group, mediator }) =>
-    redraw(wordings, [group, mediator], () => renderAudiences(me, { group, mediator }, reload, VISIBLE));
+    redraw(wordings, [group, mediator], () => renderAudiences(me, { group, mediator }, reload, VISIBLE_WORDINGS));
   const modes = renderModes(me, [...memberships, ...seats], reload);
   const element = h(
     ".card.stack",
@@ -33,7 +34,7 @@ export async function createSharing(me, reload) {
     wordings,
     h("h3", "How your twin speaks for you"),
     modes.length
-      ? fold(modes, VISIBLE, "more-modes", "ul.lines")
+      ? fold(modes, VISIBLE_PROJECTS, "more-modes", "ul.lines")
       : h("small", "You choose that when you join a project."),
   );
   return { element, show, log: renderLog(me, memberships) };
