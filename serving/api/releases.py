@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
@@ -12,7 +11,7 @@ from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
-from parley.profile.sources import TOLD, identify_connection
+from parley.profile.sources import identify_connection
 from parley.rooms.outcomes import Question
 from serving.api.messages import load_as_participant, request_pass
 from serving.api.operation import operation, route
@@ -28,8 +27,6 @@ RELEASE_TO = "The projects in which your twin may speak from it. Elsewhere it on
 _MAX_QUESTIONS = 5
 _NOWHERE = "nowhere"
 _EVERYWHERE = "in all of these"
-
-_SourceId = Annotated[str, Field(pattern=f"^({TOLD}|[0-9a-f]{{32}})$")]
 
 
 class ReleaseIn(Schema):
@@ -63,7 +60,7 @@ async def list_releases(
 
 @route("PATCH /people/{uid}/releases/{source}", status=204, errors=[404, 409])
 @operation(is_self("uid"))
-async def change_release(services: Services, access: Access, uid: Uid, source: _SourceId, body: ReleaseIn) -> None:
+async def change_release(services: Services, access: Access, uid: Uid, source: Uid, body: ReleaseIn) -> None:
     """Let your twin speak from a source in some of your projects, or take that back.
 
     Their members, planners and guests may then hear its `group` entries, but never its text. Taking it back covers its
@@ -79,7 +76,7 @@ async def change_release(services: Services, access: Access, uid: Uid, source: _
 
 @route("PUT /rooms/{id}/releases/{uid}/{source}", status=204, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"))
-async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid, source: _SourceId) -> None:
+async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid, source: Uid) -> None:
     """Release a source to a room's project or, if you are a guest, to that room alone.
 
     The twins then debate again, if the room is open and you may ask for another pass.
