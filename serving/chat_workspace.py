@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from textwrap import shorten
 
 from actors.chat.workspace import ParticipantReport, Recommend, ToolResult
-from actors.rating.advice_text import describe_advice
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
@@ -19,13 +18,7 @@ from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, list_notifications
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
-from serving.api.recommendations import (
-    ChoiceIn,
-    RecommendationIn,
-    choose,
-    load_recommendation,
-    recommend,
-)
+from serving.api.recommendations import ChoiceIn, RecommendationIn, choose, recommend
 from serving.api.room_view import RoomState, RoomView
 from serving.api.rooms import view_own_room
 from serving.auth.access import Access
@@ -123,7 +116,6 @@ class ChatWorkspace:
             person=person, project=project, context=tool.question, options=list(tool.options) or None
         )
         ranking = await recommend(self._services, self._act_as(person), body)
-        _, record = await load_recommendation(ranking.id, self._services)
 
         # Each line cites the stored recommendation, so that the answer is erased with it.
         event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
@@ -133,8 +125,7 @@ class ChatWorkspace:
         picks = PickList(action="choose", keys=tuple(f"{ranking.id}:{label}" for label in labels), lines=lines)
 
         results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
-        for advice, presented in zip(record.advice, ranking.recommendations, strict=True):
-            results.append(ToolResult(f"\n{describe_advice(advice)}", (*presented.evidence, stored)))
+        results += [ToolResult(f"\n{advice.summary}", (*advice.evidence, stored)) for advice in ranking.recommendations]
         if labels:
             results.append(ToolResult("\n".join(["\nWhich do you take?", *lines]), pick_list=picks))
         return results

@@ -1992,6 +1992,8 @@ class Recommendation(Model):
     """One option, with its score and the evidence for it."""
 
     option: str
+    summary: str
+    """The option, its score and its reasons in one line, as the chat gives them."""
     proposal: str
     """What to do, if the twin proposed the option and its label does not say all."""
     explanation: str

@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.brief import MemberBrief
 from actors.profile.citations import contains_words
-from actors.rating.advice_text import describe_certainty, explain_advice, summarise_advice
+from actors.rating.advice_text import describe_advice, describe_certainty, explain_advice, summarise_advice
 from actors.rating.recommendation import (
     ISSUE_NAME,
     add_parsed_options,
@@ -81,6 +81,7 @@ class Recommendation(Schema):
     """One option, with its score and the evidence for it."""
 
     option: str
+    summary: str = Field(description="The option, its score and its reasons in one line, as the chat gives them.")
     proposal: str = Field(description="What to do, if the twin proposed the option and its label does not say all.")
     explanation: str = Field(description="Why, in the LLM's words or the person's own. Empty if nothing is known.")
     basis: Basis
@@ -353,6 +354,7 @@ async def _present_advice(advice: Advice, uid: str, services: Services) -> Recom
 
     return Recommendation(
         option=advice.label,
+        summary=describe_advice(advice),
         proposal=advice.proposal,
         explanation=explain_advice(advice),
         certainty="From the project's context." if breaks_context else describe_certainty(rating),
