@@ -10,7 +10,7 @@ from parley.errors import RequestError
 from parley.events.twin import PreferenceStated
 from parley.identity import twin_address
 from parley.journal import NewEvent
-from parley.profile.entries import ProfileEntry, Provenance, Statement
+from parley.profile.entries import EditOrigin, ProfileEntry, Statement
 from parley.records import Value
 
 
@@ -51,8 +51,8 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     elif target:
         statements = [_inherit_audience(statement, target) for statement in statements]
     if target and (target.file or target.is_from_post):
-        provenance = target.edited_from or Provenance(file=target.file, project=fold.state.projects.get(target.id))
-        statements = [statement.replace(edited_from=provenance) for statement in statements]
+        origin = target.edited_from or EditOrigin(file=target.file, project=fold.state.projects.get(target.id))
+        statements = [statement.replace(edited_from=origin) for statement in statements]
 
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}

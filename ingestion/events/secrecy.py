@@ -21,7 +21,7 @@ from parley.journal import StoredEvent, select
 _MARGIN_S = 5 * 60
 
 
-class Message(NamedTuple):
+class ThreadMessage(NamedTuple):
     """What the rule needs to know of an item. `is_request` means that it asks for secrecy."""
 
     id: str
@@ -31,32 +31,32 @@ class Message(NamedTuple):
     is_request: bool
 
 
-def list_messages(items: Iterable[Item]) -> list[Message]:
+def list_messages(items: Iterable[Item]) -> list[ThreadMessage]:
     """List the messages and posts among a file's items, each conversation oldest first."""
-    messages: list[Message] = []
+    messages: list[ThreadMessage] = []
     for thread, conversation in groupby(items, key=lambda item: item.thread):
         for item in order_oldest_first(list(conversation)):
             if item.kind != "page":
                 is_request = contains_secrecy_request(item.text)
-                messages.append(Message(build_item_id(item), thread, item.author, item.at, is_request))
+                messages.append(ThreadMessage(build_item_id(item), thread, item.author, item.at, is_request))
     return messages
 
 
-def list_stored_messages(events: Sequence[StoredEvent]) -> list[Message]:
+def list_stored_messages(events: Sequence[StoredEvent]) -> list[ThreadMessage]:
     """List the journaled messages that another file can continue: the dated ones of a named conversation."""
-    messages: dict[str, Message] = {}
+    messages: dict[str, ThreadMessage] = {}
     for stored in select(events, ItemImported):
         item = stored.event
         if item.thread and item.dated_by == "message" and item.source != "meeting":
             id = item.revision.item
             is_request = contains_secrecy_request(item.text)
-            messages[id] = Message(id, item.thread, item.author, stored.occurred_at, is_request)
+            messages[id] = ThreadMessage(id, item.thread, item.author, stored.occurred_at, is_request)
     return list(messages.values())
 
 
-def find_covered(messages: Iterable[Message]) -> set[str]:
+def find_covered(messages: Iterable[ThreadMessage]) -> set[str]:
     """Return the IDs of the messages that a request for secrecy in their conversation covers."""
-    conversations: defaultdict[str, list[Message]] = defaultdict(list)
+    conversations: defaultdict[str, list[ThreadMessage]] = defaultdict(list)
     for message in messages:
         conversations[message.thread].append(message)
 
@@ -71,22 +71,22 @@ def find_covered(messages: Iterable[Message]) -> set[str]:
     return covered
 
 
-def _build_timeline(conversation: Sequence[Message]) -> list[tuple[float, Message]]:
+def _build_timeline(conversation: Sequence[ThreadMessage]) -> list[tuple[float, ThreadMessage]]:
     """Pair the messages with their times in seconds, oldest first. Without times, each turn takes five minutes."""
     dated = [(message.at.timestamp(), message) for message in conversation if message.at]
     if len(dated) == len(conversation):
         return sorted(dated, key=lambda pair: pair[0])
 
-    timeline: list[tuple[float, Message]] = []
+    timeline: list[tuple[float, ThreadMessage]] = []
     turns = groupby(conversation, key=lambda message: message.author)
     for number, (_, turn) in enumerate(turns):
         timeline += [(number * _MARGIN_S, message) for message in turn]
     return timeline
 
 
-def _find_secret_times(timeline: Iterable[tuple[float, Message]]) -> Iterator[float]:
+def _find_secret_times(timeline: Iterable[tuple[float, ThreadMessage]]) -> Iterator[float]:
     """Yield the time of each request, and of its author's previous and next message."""
-    latest: dict[str, tuple[float, Message]] = {}  # by author
+    latest: dict[str, tuple[float, ThreadMessage]] = {}  # by author
     for time, message in timeline:
         previous_time, previous = latest.get(message.author, (time, message))
         if message.is_request or previous.is_request:

@@ -53,7 +53,7 @@ class Correction(Value):
     at: AwareDatetime
 
 
-class Provenance(Value):
+class EditOrigin(Value):
     """Where words came from: the SHA-256 of their `file`, and the `project` that they were posted to or shared with."""
 
     file: str | None = None
@@ -101,7 +101,7 @@ class Statement(Value):
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
     span: Span | None = None
-    edited_from: Provenance | None = None
+    edited_from: EditOrigin | None = None
     sentences: tuple[str, ...] = ()
     correction: Correction | None = None
     audience: Audience = Field(default_factory=_choose_default_audience)
