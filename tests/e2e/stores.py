@@ -131,8 +131,9 @@ def damage_events(server: RunningServer, stream: str, kind: str, field: str) -> 
 
 @contextmanager
 def refuse_events(server: RunningServer, stream: str) -> Generator[None]:
-    """Make every append to one stream fail."""
-    refuse = sql.SQL("ALTER TABLE event ADD CONSTRAINT refused CHECK (stream <> {}) NOT VALID").format(stream)
+    """Make every append to one stream fail, except the release that comes with an upload."""
+    allowed = sql.SQL("stream <> {} OR kind = 'release_changed'").format(stream)
+    refuse = sql.SQL("ALTER TABLE event ADD CONSTRAINT refused CHECK ({}) NOT VALID").format(allowed)
     with psycopg.connect(_conninfo(server), autocommit=True) as connection:
         connection.execute(refuse)
         try:

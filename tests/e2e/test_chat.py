@@ -167,13 +167,14 @@ NOSY = (
 
 @pytest.fixture(scope="module")
 def quinn(client: ApiClient) -> str:
-    """Somebody with private files, a private chat, and one file shared with a project of Rosa's too."""
+    """Somebody with private files, an unreleased chat, and one file shared with a project of Rosa's too."""
     for uid in ("quinn", "rosa", "sven"):
         client.create_person(uid)
     client.create_project("camping", "quinn", "rosa")
     client.upload("quinn", {"private.md": PRIVATE, "private.ics": CALENDAR})
     client.upload("quinn", {"shared.md": SHARED}, project="camping")
     client.ask("quinn", "I love a midnightsnack.", session_id="diary")
+    client.api.change_release("quinn", "told", projects={"camping": False})
     return "quinn"
 
 

@@ -114,7 +114,7 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
     if change != "not_me":
         correct(client, ana, "sushi", "group" if change == "private" else "confirm")
         is_shared = change != "private"  # A wider audience releases the wording, not the file's sentence.
-        assert mentions_sushi() == [True, is_shared, is_shared]
+        assert mentions_sushi() == [True, True, is_shared]
 
 
 def test_stronger_raises_a_score_and_a_rating_tunes_the_voice(client: ApiClient) -> None:

@@ -196,9 +196,12 @@ async def test_rooms_are_a2a_tasks(
     http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
 
     asked = {"project": family, "question": "Hiking or a cruise?"}
-    draft, other = (client.api.open_room(**asked, confirm=True).room_id for _ in range(2))
+    draft = client.api.open_room(**asked, confirm=True).room_id
     assert (await agent.get_task(types.GetTaskRequest(id=draft))).status.state == TaskState.TASK_STATE_INPUT_REQUIRED
-    assert (await agent.cancel_task(types.CancelTaskRequest(id=other))).status.state == TaskState.TASK_STATE_CANCELED
+    with pytest.raises(errors.InvalidParamsError, match="403"):
+        await agent.cancel_task(types.CancelTaskRequest(id=draft))
+    own = (await http.post("/rooms", json=asked | {"confirm": True})).json()["room_id"]
+    assert (await agent.cancel_task(types.CancelTaskRequest(id=own))).status.state == TaskState.TASK_STATE_CANCELED
     request = types.SendMessageRequest(message=write("open_room", **asked))
     first, *_ = [update async for update in streaming.send_message(request)]
     task = await agent.get_task(types.GetTaskRequest(id=first.task.id))

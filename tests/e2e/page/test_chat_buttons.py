@@ -48,6 +48,9 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
 
     page.goto(f"{server.url}/#/chat")
     use("What do you know about me?", gives="walnut")
+    use("What is waiting?", gives="Your twin has a question")
+    [question] = client.api.list_questions("hester")
+    client.api.answer_question("hester", question=question.id, answer="that is all")
     use("What is waiting?", gives="Nothing is waiting")
     use("Search", "Find", fields={"Search for": "sister Clare"}, gives="Bristol")
     use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")
