@@ -8,6 +8,7 @@ from itertools import chain
 from parley.attributes import TOPICS, Topic
 from parley.issues import Issue
 from parley.issues.plan import PlanIssue
+from parley.issues.yes_no import Motion
 from parley.options import Candidate
 from parley.rooms.question import RoomQuestion
 from parley.text.labels import (
@@ -56,10 +57,12 @@ def may_have_topic(proposal: RoomQuestion) -> bool:
     """Return whether a room may be about food or a place, which the tables can show but not rule out.
 
     "Luigi's" may be a restaurant, and "bobotie" a dish. So a choice between names counts, unless the question says
-    that they are something else, as "Which logo?" does.
+    that they are something else, as "Which logo?" does. A yes-or-no question counts if it has a proper name.
     """
     if find_topics(proposal):
         return True
+    if all(isinstance(issue, Motion) for issue in proposal.issues) and proposal.question[1:].islower():
+        return False
     return not proposal.has_fixed_topics and bool(_list_unexplained_names(proposal))
 
 

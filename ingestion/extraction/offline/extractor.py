@@ -116,7 +116,7 @@ def _extract(
             extracted.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
 
         understood = [(start, end) for start, end in is_whole if is_whole[start, end] and start < unclear_start]
-        if sentences := list(find_unread(source.text, understood)):
+        if sentences := list(find_unread(source.text, understood, source.written_at.date())):
             unread[index] = sentences
     return Extraction(statements=link_endings(extracted, texts, known), unread=unread, cautions=frozenset(cautions))
 

@@ -2,14 +2,16 @@
 
 import unicodedata
 from collections.abc import Iterable, Iterator
+from datetime import date
 
 from ingestion.extraction.fields import is_field
 from ingestion.extraction.spans import CharSpan, blank_spans
 from parley.text.sentences import split_blocks, split_sentences
+from parley.text.temporal.written_dates import parse_leading_date
 
 
-def find_unread(text: str, understood: Iterable[CharSpan]) -> Iterator[CharSpan]:
-    """Yield the sentences outside the `understood` spans, except the headings of fields, such as "Allergies:".
+def find_unread(text: str, understood: Iterable[CharSpan], today: date) -> Iterator[CharSpan]:
+    """Yield the sentences outside the `understood` spans, except mere dates and headings such as "Allergies:".
 
     They include what seems to be quoted or about somebody else, because that may have been misjudged.
     """
@@ -18,7 +20,9 @@ def find_unread(text: str, understood: Iterable[CharSpan]) -> Iterator[CharSpan]
         for start, end in split_sentences(text, block.start, block.end):
             sentence = rest[start:end].strip()
             is_heading = sentence.endswith(":") and is_field(sentence[:-1])
-            if any(map(_has_meaning, sentence)) and not is_heading:
+            dated = parse_leading_date(sentence, today)
+            words = sentence[dated[1] :] if dated else sentence
+            if any(map(_has_meaning, words)) and not is_heading:
                 yield start, end
 
 
