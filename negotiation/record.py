@@ -72,7 +72,7 @@ _PENDING: dict[PendingReason, str] = {
     "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
     "unchecked": "Not all of the plan could be checked for everybody.",
     "absent": "No twin has checked it for {people}.",
-    "unread": "Somebody has yet to confirm their allergies, diets and access needs.",
+    "unread": "Somebody has yet to confirm their limits on food and places.",
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
