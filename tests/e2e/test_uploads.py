@@ -109,7 +109,9 @@ def test_the_same_file_twice_adds_nothing(client: ApiClient) -> None:
     before = client.profile(uid)
     client.upload(uid, file)
     client.upload(uid, {"under-another-name.md": file["a.md"]})
-    assert client.profile(uid) == before
+    after = client.profile(uid)
+    after["stats"] |= {name: before["stats"][name] for name in ("head", "position")}  # Each upload has its own release.
+    assert after == before
     assert before["stats"]["documents"] == 1
 
 

@@ -286,6 +286,8 @@ def test_the_next_hours_begin_at_the_time_of_writing(team: Team) -> None:
 
 def test_old_chatter_is_no_limit(team: Team) -> None:
     team.tweet(2011, "I love rowing.", 'I have 380 "friends".', "A ~$190 scanner.", "I can't log in to the wifi ...")
+    [question] = team.client.api.list_questions(team.ana)
+    team.client.api.answer_question(team.ana, question=question.id, answer="that is all")
     team.client.ask(team.ben, "I love sushi.")
     room = team.decide("Dinner on 7 July 2026 19:00: sushi (€25) or pizza (€18)?")
     assert team.describe() == ["Loves rowing"]
