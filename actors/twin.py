@@ -28,7 +28,7 @@ from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, RetrievalError, ServerError, VoteError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
-from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address
+from parley.identity import derive_id, is_planner_id, make_chat_key, new_transaction, project_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.options import Candidate, Option
@@ -164,7 +164,8 @@ class Twin:
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         ids = {source.id for source in said}
         allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
-        await self._log_briefing(allowing.project, said, sent.sender, question=sent.content)
+        asker = None if is_planner_id(sent.sender) else sent.sender
+        await self._log_briefing(allowing.project, said, asker, program=sent.program, question=sent.content)
         return answer, changes
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:

@@ -21,6 +21,7 @@ class ChatTurnInput(Value):
     Attributes:
         person: The twin's owner.
         sender: UID of the message's author.
+        program: The name of the planner program that sent it, if any.
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it.
@@ -31,6 +32,7 @@ class ChatTurnInput(Value):
     message_id: str
     role: Literal["person", "guest"]
     sender: str
+    program: str = ""
     turn: int
     content: str
     said_at: AwareDatetime
@@ -58,6 +60,7 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         turn=turn.turn,
         role=turn.role,
         sender=turn.sender,
+        program=turn.program,
         content=turn.content,
         pasted=tuple(pasted or ()),
         needs_extraction=is_owner and not turn.tool,

@@ -31,6 +31,7 @@ class MessageSent(_Turn):
 
     Attributes:
         sender: The author's ID.
+        program: The name of the planner program that sent it, if any.
         pasted: The parts of `content` that other people wrote.
         needs_extraction: The twin extracts statements from it.
         private: Some of it is sensitive or was told in confidence, or that was never checked.
@@ -44,6 +45,7 @@ class MessageSent(_Turn):
     kind: Literal["message_sent"] = "message_sent"
     role: Literal["person", "guest"]
     sender: str
+    program: str = ""
     content: str
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = False

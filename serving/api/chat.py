@@ -127,6 +127,7 @@ class ChatThread(NamedTuple):
     twin: str
     sender: str
     session_id: str
+    program: str = ""  # the name of a planner program, for the disclosure log
 
 
 @operation(can_ask_twin("uid"))
@@ -183,7 +184,7 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
             asker = caller.person
     elif message.project and not shared:
         raise RequestError(f"{uid} is not in the project {message.project}.", 404, "Name another project, or none.")
-    return ChatThread(uid, asker, f"guest-{session}")
+    return ChatThread(uid, asker, f"guest-{session}", caller.program)
 
 
 async def store_message(thread: ChatThread, body: ChatIn, services: Services, replaces: Sequence[str] = ()) -> str:
@@ -215,6 +216,7 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         role=role,
         sender=asker,
+        program=thread.program,
         session_id=thread.session_id,
         message_id=message_id,
         turn=last_turn + 1,

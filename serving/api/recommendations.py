@@ -174,7 +174,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
 @operation(owns_recommendation("id"))
 async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
-    uid, record = await load_recommendation(id, services)
+    uid, record = await _load_recommendation(id, services)
     labels = [advice.label for advice in record.advice]
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
@@ -383,7 +383,7 @@ def _find_label(text: str, labels: Sequence[str]) -> str | None:
     return found[0] if len(found) == 1 else None
 
 
-async def load_recommendation(id: str, services: Services) -> tuple[str, RecommendationRecord]:
+async def _load_recommendation(id: str, services: Services) -> tuple[str, RecommendationRecord]:
     """Return the UID of the person for whom a recommendation was made, and the stored recommendation.
 
     Raises RequestError (404) if there is none, or if their twin has forgotten anything since.

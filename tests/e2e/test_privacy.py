@@ -579,3 +579,7 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
         assert club.ana.api.get_upload(upload, review=True).review.release.released_to == [club.project]
         assert "i love pizza" in club.read_as_planner()
         assert "sushi" not in club.read_as_planner()
+
+        club.planner.ask(ana, "Do you like pizza?")
+        [logged] = [line for line in club.ana.api.list_disclosures(ana) if line.question == "Do you like pizza?"]
+        assert (logged.asked_by, logged.words.said) == ("planner (a planner program)", ["I love pizza."])
