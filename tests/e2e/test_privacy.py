@@ -451,7 +451,8 @@ def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
         notices = [(notice["kind"], notice["room_id"]) for notice in club.read_own("notices")]
         assert ("conflict", dinner) in notices
-        assert "allerg" not in club.read_everything([dinner])
+        own_question = "the allergies, diets and access needs that it knows: none"  # of a reader to themselves
+        assert "allerg" not in club.read_everything([dinner]).replace(own_question, "")
 
 
 def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
