@@ -104,7 +104,10 @@ class OfflineAnswerGenerator:
             return Reply(kind="recorded", is_statement=is_statement)
         else:
             found = await self._search(question, request)
-            reply = found.replace(may_state_more=not has_form(question, *_LIMIT_FORMS))
+            is_handled = has_form(question, *_LIMIT_FORMS) or (
+                has_form(question, "taste", "likes") and _is_plain(asked)
+            )
+            reply = found.replace(may_state_more=not is_handled)
 
         if request.profile.has_unread and has_form(question, *_LIMIT_FORMS):
             reply = reply.replace(text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
