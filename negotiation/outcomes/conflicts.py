@@ -30,7 +30,7 @@ class RoomConflict:
     """All that speaks against one room's decision, or against a vote in it. Only its person may see it.
 
     Attributes:
-        sequel: Says that the decision was superseded. The person is still told, since it may have been acted on.
+        sequel: Says that the decision is provisional, or was superseded. Even then it may have been acted on.
     """
 
     query: ConflictQuery

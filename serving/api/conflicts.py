@@ -25,6 +25,7 @@ log = logging.getLogger(__name__)
 
 REOPEN = "reopen the decision"
 ASK_TO_REOPEN = "ask the organiser to reopen"
+_PROVISIONAL = "That is provisional, and may be counted again. Nobody else has been told."
 _AWAITED_ROOMS = 50
 _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
 
@@ -81,7 +82,8 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
     ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
     if conflict and room.summary.status == "closed":
-        return replace(conflict, sequel=await adapters.decisions.describe_sequel(conflict.query.proposal))
+        sequel = await adapters.decisions.describe_sequel(conflict.query.proposal)
+        return replace(conflict, sequel=sequel or (_PROVISIONAL if room.summary.provisional else ""))
     return conflict
 
 
