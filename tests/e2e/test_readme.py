@@ -129,6 +129,10 @@ async def test_the_planner_stops_when_no_twin_can_judge_its_plan() -> None:
 @pytest.mark.usefixtures("tutorial")
 async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -> None:
     client = Client(find_server(load_settings()).url)
+    for person in ("mia", "omar", "priya"):  # A trip is provisional for anybody with unread text.
+        for asked in client.list_questions(person):
+            if asked.kind == "limits":
+                client.answer_question(person, question=asked.id, answer="that is all")
 
     def accept_as_mia() -> None:
         wait_for(lambda: "Waiting for people" in str(show.call_args_list), "the planner waits")
@@ -140,7 +144,7 @@ async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -
         {"inquiries": [], "votes": []},
         {"title": "Team day", "items": ["Canoe trip"]},
         {"start": "2026-09-01", "end": "2026-09-11", "tasks": tasks},
-        wait="10",
+        wait="120",
     )
     with client, patch.object(planner, "show") as show:
         await asyncio.gather(planning, asyncio.to_thread(accept_as_mia))

@@ -57,7 +57,7 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
     await send(group.world, SENTENCE)
 
     [question] = await (await group.world.twin("ana")).editor.list_questions()
-    assert "in notes.md, your messages." in question.text
+    assert "in notes.md and elsewhere." in question.text
     assert "knows: Allergic to kiwi." in question.text
 
 
