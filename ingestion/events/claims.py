@@ -21,7 +21,7 @@ from parley.profile.unread import Unread
 from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
 
 _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else under another heading.
-_REMOVED_LIMIT = "[A sentence that I had removed. It may state an allergy or an access need.]"
+_REMOVED_LIMIT = "[Removed at your request. It may state an allergy or an access need.]"
 
 
 class ClaimHistory:

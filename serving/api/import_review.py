@@ -161,7 +161,7 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
         unread=list(profile.unread),
-        asks_for_limits=bool(profile.unread_sources),
+        asks_for_limits=any(source.id == upload.source for source in profile.unread_sources),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],

@@ -80,7 +80,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.unfold("What your twin said")
     expect(tab.page.get_by_role("group", name="It said")).to_contain_text("I love pizza.")
     expect(tab.page.get_by_role("group", name="It said")).not_to_contain_text("peanut")
-    expect(tab.page.get_by_role("group", name="Only for the mediator")).to_contain_text("peanut")
+    expect(tab.page.get_by_role("group", name="Told the mediator in confidence")).to_contain_text("peanut")
     tab.unfold("Sources")
     tab.press("Choose where your twin may speak")
     tab.page.get_by_role("dialog").locator(source).get_by_label("Lunch club").uncheck()

@@ -49,7 +49,7 @@ function renderItem(item, project) {
     renderLines("It said", words.said),
     words.has_hidden && h("small", "It posted words that have since been withdrawn or hidden."),
     renderLines("The plan’s review may quote", words.quotable),
-    renderLines("Only for the mediator", words.confided),
+    renderLines("Told the mediator in confidence", words.confided),
     lacksWords && renderLines("It drew on", named),
     renderLines("Checked in your sealed ballot", checked),
   );
