@@ -198,7 +198,7 @@ class DisclosurePolicy:
     def _narrow(self, entry: ProfileEntry) -> ProfileEntry:
         """Return an entry with the audience that it has here."""
         audience = self.find_audience(entry)
-        return entry if audience == entry.audience else entry.model_copy(update={"audience": audience})
+        return entry if audience == entry.audience else entry.replace(audience=audience)
 
     def list_entries(self, audience: Audience) -> list[ProfileEntry]:
         """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
@@ -224,8 +224,8 @@ class DisclosurePolicy:
         value = entry.value
         if isinstance(value, Leaning) and value.condition:
             value = value.replace(condition="a condition is met")
-        wording = word_statement(entry.model_copy(update={"value": value, "private": True}), self.whole.timezone)
-        return entry.model_copy(update={"wording": wording})
+        wording = word_statement(entry.replace(value=value, private=True), self.whole.timezone)
+        return entry.replace(wording=wording)
 
     @cached_property
     def _worded_for_group(self) -> set[str]:
