@@ -182,7 +182,7 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
 def _change_audience(statement: Statement, change: Change) -> Statement:
     """Return a statement with the privacy marks of a correction to "group", "mediator", "self" or "private".
 
-    A wider audience releases only the wording: a private sentence may hold the cause.
+    A wider audience gets only the wording: a private sentence may hold the cause.
     """
     match change:
         case "group":
