@@ -9,6 +9,7 @@ from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.profile.calendars import Booking
+from parley.profile.categories import EntryCategory
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Statement
 from parley.profile.extraction import Caution
@@ -112,6 +113,26 @@ class Corrected(Event):
     statements: dict[EventId, Statement] = Field(default_factory=dict)
     decision: OwnChoice | None = None
     released_to: tuple[str, ...] = ()
+
+
+class EntriesLinked(Event):
+    """An LLM found that the entry `later` repeats or ends the entry `earlier`. The event's ID is that of the link."""
+
+    kind: Literal["entries_linked"] = "entries_linked"
+    later: EventId
+    earlier: EventId
+    relation: Literal["repeats", "ends"]
+
+
+class EntriesConsolidated(Event):
+    """An LLM has compared some entries with the profile. The links that it found are in the same commit.
+
+    Attributes:
+        categories: The category of each of these entries, by ID.
+    """
+
+    kind: Literal["entries_consolidated"] = "entries_consolidated"
+    categories: dict[EventId, EntryCategory]
 
 
 class Retracted(Event):
@@ -342,6 +363,8 @@ TwinEvent = (
     | MessageUnread
     | LimitsConfirmed
     | UnreadDismissed
+    | EntriesLinked
+    | EntriesConsolidated
     | ValuesWritten
     | ValueStated
     | ValueRejected

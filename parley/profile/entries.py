@@ -9,6 +9,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.profile.base import Audience, Limit
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
+from parley.profile.categories import EntryCategory, categorise_by_type
 from parley.profile.decisions import Manner, OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
@@ -86,6 +87,7 @@ class Statement(Value):
         confidential: The person asked to keep it from the group, which also holds for its repetitions.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
+        filed_under: The category that an LLM has chosen for it.
     """
 
     value: Annotated[ProfileValue | Unread, Field(discriminator="type")]
@@ -110,6 +112,12 @@ class Statement(Value):
     confidential: bool = False
     unused: bool = False
     reason: str | None = None
+    filed_under: EntryCategory | None = None
+
+    @property
+    def category(self) -> EntryCategory:
+        """Its area of life: the one that it is filed under, or else that of its type."""
+        return self.filed_under or categorise_by_type(self.value)
 
     @property
     def key(self) -> str:
