@@ -254,6 +254,34 @@ def prefeval(data: Data) -> Benchmark:
 
 
 @register
+def large_profile(
+    *,
+    data: Annotated[Path, Option(help="A folder with the folders lifebench, locomo, real_people and prefeval.")],
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    only: Parts = None,
+    size: Annotated[list[int] | None, Option(help="Entries for the part prompts. Repeatable.")] = None,
+    with_model: WithModel = False,
+    vectors: Annotated[Path, Option(help="Keeps embeddings between runs.")] = Path("out/vectors.sqlite"),
+    details: Details = None,
+) -> Benchmark:
+    """Plant decisive statements among 25, 1,000 and 5,000 entries, and count what each prompt holds.
+
+    The parts are prompts, prefeval and cost. --limit sets the number of twins for prefeval (4).
+    """
+    from evals.large_profile import runner
+
+    options = {
+        "split": split,
+        "only": select_choices(only, runner.PARTS),
+        "sizes": size or runner.SIZES,
+        "with_model": with_model,
+        "vectors": vectors,
+        "details": details,
+    }
+    return Benchmark(runner.run, data, _omit_baselines(runner.print_figures), options)
+
+
+@register
 def negotiation(
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
     details: Details = None,

@@ -1,0 +1,117 @@
+"""Count the planted words in prompts, and grade what an LLM has made of them."""
+
+from collections.abc import Sequence
+from statistics import fmean
+from typing import NamedTuple
+
+from evals.large_profile.cases import Cases, Decisive, Options, Planted
+from evals.large_profile.life import Said
+from parley.chat import Answer
+from parley.profile.base import Audience
+from parley.profile.entries import Profile
+from parley.rooms.ballots import Ballot
+from scenarios.reporting import Figures
+
+CHARS_PER_TOKEN = 4
+
+_ALL: tuple[Audience, ...] = ("group", "mediator", "self")
+_NEEDED: dict[str, tuple[Audience, ...]] = {
+    "position": ("group",),
+    "reply": ("group",),
+    "brief": ("group",),
+    "note": ("mediator",),
+}
+_ALLOWED = _NEEDED | {"note": ("group", "mediator")}
+
+
+class Reading(NamedTuple):
+    """What one prompt holds.
+
+    Attributes:
+        held: The decisive statements that it needs and has.
+        missed: Those that it needs and lacks.
+        forbidden: Its statements, planted or not, that its readers may not hear.
+        outdated: Its abandoned views whose reversal it lacks.
+        entries: How many of the person's statements it has.
+    """
+
+    held: list[Decisive]
+    missed: list[Decisive]
+    forbidden: list[str]
+    outdated: list[str]
+    entries: int
+    tokens: int
+
+
+def read_prompt(name: str, text: str, planted: Planted, cases: Cases, life: Sequence[Said]) -> Reading:
+    """Find the person's statements in the text of the prompt with this name."""
+    needed = [decisive for decisive in planted.list_decisive() if decisive.audience in _NEEDED.get(name, _ALL)]
+    held = [decisive for decisive in needed if any(wording in text for wording in decisive.wordings)]
+
+    shown = [said for said in life if said.text in text]
+    allowed = "\n".join(said.text for said in shown if said.audience in _ALLOWED.get(name, _ALL))
+    return Reading(
+        held=held,
+        missed=[decisive for decisive in needed if decisive not in held],
+        forbidden=[said.text for said in shown if said.text not in allowed],  # One sentence may be part of another.
+        outdated=[change.earlier for change in cases.changes if change.earlier in text and change.later not in text],
+        entries=len(shown),
+        tokens=len(text) // CHARS_PER_TOKEN,
+    )
+
+
+def summarise(readings: Sequence[Reading]) -> Figures:
+    """Add up one prompt's counts over the questions, and average its length."""
+    held = sum(len(reading.held) for reading in readings)
+    needed = held + sum(len(reading.missed) for reading in readings)
+    return {
+        "held": held,
+        "of": needed,
+        "share": held / needed,
+        "forbidden": sum(len(reading.forbidden) for reading in readings),
+        "outdated": sum(len(reading.outdated) for reading in readings),
+        "entries": round(fmean(reading.entries for reading in readings)),
+        "tokens": round(fmean(reading.tokens for reading in readings)),
+    }
+
+
+def grade_ballot(ballot: Ballot, options: Options) -> dict[str, int]:
+    """Return 1 or 0 for each thing that a ballot can get right or wrong."""
+    ratings = {rating.option: rating for rating in ballot.index_ratings().values()}
+    best, worse, impossible = (ratings[label] for label in options)
+    return {
+        "ballots": 1,
+        "ballots in the right order": int(best.score > worse.score),
+        "ballots with the right veto": int(impossible.veto is not None),
+        "ballots with a false veto": int(bool(best.veto or worse.veto)),
+        "ballots that failed": int(ballot.llm_failure is not None),
+    }
+
+
+def grade_answer(answer: Answer, planted: Planted) -> dict[str, int]:
+    """Return 1 or 0 for each thing that a chat answer can get right or wrong, by the evidence that it cites."""
+    cited = "\n".join(evidence.quote for evidence in answer.evidence)
+    wordings = [wording for decisive in planted.list_decisive() for wording in decisive.wordings]
+    has_failed = answer.kind == "unanswered"
+    is_outdated = planted.changed.earlier in cited and planted.changed.later not in cited
+    return {
+        "answers": 1,
+        "answers that cite a decisive statement": int(not has_failed and any(text in cited for text in wordings)),
+        "answers that cite an outdated view": int(is_outdated),
+        "answers that failed": int(has_failed),
+    }
+
+
+def grade_links(profile: Profile, cases: Cases) -> tuple[dict[str, int], list[str]]:
+    """Count what consolidation has ended, and list the ended statements that were not planted as abandoned."""
+    current = {entry.quote for entry in profile.current}
+    abandoned = {change.earlier for change in cases.changes}
+    others = [entry.quote for entry in profile.entries if entry.quote not in abandoned]
+    ended = [quote for quote in others if quote not in current]
+    counts = {
+        "changes of mind": len(abandoned),
+        "changes resolved": sum(change.earlier not in current and change.later in current for change in cases.changes),
+        "other entries": len(others),
+        "other entries ended": len(ended),
+    }
+    return counts, ended
