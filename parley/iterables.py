@@ -1,12 +1,20 @@
 """Ways to take items from a sequence: in turns, within a size, or in batches."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from itertools import chain, zip_longest
 
 
 def interleave[Item](rankings: Iterable[Iterable[Item]]) -> list[Item]:
     """Return the first item of each ranking, then the second of each, and so on. No item may be None."""
     return [item for item in chain.from_iterable(zip_longest(*rankings)) if item is not None]
+
+
+def take_turns[Item](items: Iterable[Item], key: Callable[[Item], Hashable]) -> list[Item]:
+    """Return the first item with each key, then the second with each, and so on."""
+    groups: dict[Hashable, list[Item]] = {}
+    for item in items:
+        groups.setdefault(key(item), []).append(item)
+    return interleave(groups.values())
 
 
 def take_fitting[Item](items: Iterable[Item], measure: Callable[[Item], int], max_size: float) -> list[Item]:

@@ -36,6 +36,7 @@ from parley.errors import LlmError, RequestError
 from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.people import Person
+from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
@@ -63,6 +64,7 @@ _WITHOUT_THE_PAGE = {
     USE_THE_FORM: "state the limit in a plain sentence of its own",
 }
 _MAX_UNREAD_SHOWN = 10
+_MAX_ENTRIES_SHOWN = 30
 _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as a hard limit.",
     "unclear_author": "Statements that may be somebody else's were left out.",
@@ -214,7 +216,7 @@ class Twin:
 
     @property
     def profile(self) -> Profile:
-        """What the twin knows: its entries in `current`, each with its `quote`, and appointments in `busy`."""
+        """What the twin knows: entries in `current`, each with `quote` and `category`, and appointments in `busy`."""
         return run_blocking(self.core.twin.memory.profile())
 
     @override
@@ -436,13 +438,24 @@ def _get_score(rating: Rating) -> float | None:
 
 
 def _describe_profile(profile: Profile) -> list[str]:
-    """Return indented lines with the entries by audience and the number of appointments."""
+    """Return indented lines with the entries by audience and the number of appointments.
+
+    Of many entries, only the hard limits are listed. The others are counted by category.
+    """
     lines: list[str] = []
     for audience, heading in _AUDIENCES.items():
         entries = [entry for entry in profile.current if entry.audience == audience]
         if entries:
             lines.append(f"  {heading}:")
-            lines += [f"    {entry.wording or entry.describe(profile.timezone)}" for entry in entries]
+
+        counted = []
+        for entry in entries:
+            if entry.value.is_hard or len(entries) <= _MAX_ENTRIES_SHOWN:
+                lines.append(f"    {entry.wording or entry.describe(profile.timezone)}")
+            else:
+                counted.append(entry.category)
+        if counted:
+            lines.append(f"    {describe_counts(counted)}")
 
     if profile.busy:
         lines.append(f"  Appointments: {len(profile.busy)}")

@@ -46,6 +46,8 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     """
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
+    if target:
+        statements = [_inherit_category(statement, target) for statement in statements]
     if target and form.sets_audience:
         statements = [_mark_restriction(statement, target) for statement in statements]
     elif target:
@@ -71,6 +73,11 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         audience = statements[0].audience if target and form.sets_audience else "group"
         events += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at, audience)
     return FormPlan(events, entry_ids)
+
+
+def _inherit_category(edited: Statement, target: ProfileEntry) -> Statement:
+    """File an edit where the entry that it replaces was filed, unless it changes the type."""
+    return edited.replace(filed_under=target.filed_under) if edited.value.type == target.value.type else edited
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:

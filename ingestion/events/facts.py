@@ -10,6 +10,7 @@ from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.parsers.base import ParsedDocument, StructuredFact
 from parley.events.imports import NEVER, Revision
 from parley.profile.entries import Statement
+from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.text.temporal.written_dates import to_aware_datetime
@@ -41,6 +42,7 @@ def build_fact_versions(
             valid_from=start,
             valid_until=until,
             dated_by="header" if since else whole.dated_by,
+            filed_under="work" if isinstance(fact.value, PersonalFact) else None,  # Only a CV has such fields.
         )
 
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)

@@ -1565,6 +1565,10 @@ class ProfileEntryOut(Model):
     ) = None
     """Null for a choice or a calendar routine."""
     description: str
+    category: Literal[
+        "food", "health", "time", "money", "work", "skills", "people", "home", "travel", "leisure", "views", "other"
+    ]
+    """Its area of life."""
     status: Literal["suggested", "confirmed"]
     origin: Literal["form", "llm", "offline"] | Literal["choice", "calendar"]
     choice: EntryChoice | None = None
@@ -1613,6 +1617,8 @@ class ProfileOut(Model):
     style: dict[str, Any]
     """Measurements of their writing style."""
     entries: list[ProfileEntryOut]
+    categories: dict[str, str]
+    """The title of each category, in the order for a list."""
     unread: list[UnreadSentence]
     """Passages that the LLM failed to read, or that restate a limit."""
     questions: list[parley.rooms.outcomes.Question]

@@ -893,8 +893,17 @@ class Operations:
     def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
         """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
 
-    @operation("GET", "/twin/{uid}/profile", query=["as_of"])
-    def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:
+    @operation("GET", "/twin/{uid}/profile", query=["as_of", "category"])
+    def get_profile(
+        self,
+        uid: str,
+        *,
+        as_of: datetime | None = NOT_GIVEN,
+        category: Literal[
+            "food", "health", "time", "money", "work", "skills", "people", "home", "travel", "leisure", "views", "other"
+        ]
+        | None = NOT_GIVEN,
+    ) -> models.ProfileOut:
         """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
 
     @operation("POST", "/twin/{uid}/profile/entries")

@@ -1,15 +1,36 @@
 """The areas of life under which profile entries are filed."""
 
+from collections import Counter
+from collections.abc import Iterable
+from functools import lru_cache
 from typing import Literal
 
 from parley.profile.base import BaseValue, DisclosureCategory
-from parley.profile.facts import Relationship
+from parley.profile.conditions import Conditional, TextLimit
+from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
+from parley.text.labels import categorise_terms, find_categories, read_label
 
 EntryCategory = Literal[
     "food", "health", "time", "money", "work", "skills", "people", "home", "travel", "leisure", "views", "other"
 ]
+
+CATEGORY_TITLES: dict[EntryCategory, str] = {
+    "food": "Food and drink",
+    "health": "Health and access",
+    "time": "Time and routines",
+    "money": "Money",
+    "work": "Work and study",
+    "skills": "Skills",
+    "people": "People",
+    "home": "Home",
+    "travel": "Travel and places",
+    "leisure": "Leisure",
+    "views": "Views and values",
+    "other": "Everything else",
+}
+"""What a person reads for each category, in the order of every list."""
 
 _BY_DISCLOSURE: dict[DisclosureCategory, EntryCategory] = {
     "food": "food",
@@ -28,6 +49,7 @@ _BY_SUBJECT: dict[str | None, EntryCategory] = {
     "task": "work",
     "time": "time",
 }
+_BY_ATTRIBUTE: dict[str | None, EntryCategory] = {"home": "home", "job": "work"}
 
 
 def categorise_by_type(value: BaseValue) -> EntryCategory:
@@ -40,6 +62,25 @@ def categorise_by_type(value: BaseValue) -> EntryCategory:
         case Opinion():
             return "views"
         case Preference():
-            return _BY_SUBJECT.get(value.category, "other")
+            return _BY_SUBJECT.get(value.category) or categorise_thing(value.subject)
+        case Conditional() | Knowledge():
+            return categorise_thing(value.subject)
+        case TextLimit(topic="travel"):
+            return "travel"
+        case PersonalFact():
+            return _BY_ATTRIBUTE.get(value.attribute, "other")
         case _:
             return _BY_DISCLOSURE.get(value.disclosure, "other")
+
+
+@lru_cache(maxsize=20_000)
+def categorise_thing(name: str) -> EntryCategory:
+    """Return the category of a thing such as "sushi", or "other" if the word tables do not know it."""
+    kinds = categorise_terms(read_label(name).terms) or find_categories(name)
+    return next((category for kind, category in _BY_SUBJECT.items() if kind in kinds), "other")
+
+
+def describe_counts(categories: Iterable[EntryCategory]) -> str:
+    """Say how often each category occurs, as in "Food and drink (120), Money (3)"."""
+    counts = Counter(categories)
+    return ", ".join(f"{title} ({counts[name]:,})" for name, title in CATEGORY_TITLES.items() if counts[name])

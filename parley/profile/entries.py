@@ -87,7 +87,7 @@ class Statement(Value):
         confidential: The person asked to keep it from the group, which also holds for its repetitions.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
-        filed_under: The category that an LLM has chosen for it.
+        filed_under: The category that an LLM has chosen for it, or that its source implies.
     """
 
     value: Annotated[ProfileValue | Unread, Field(discriminator="type")]

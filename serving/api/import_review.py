@@ -22,9 +22,11 @@ from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.identity import PersonId, twin_address
+from parley.iterables import take_turns
 from parley.journal import StoredEvent, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy
+from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_claim
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
@@ -468,19 +470,26 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     current = _sort_by_importance(entry for claim, entry in stated.items() if claim in holding)
     hard = [entry for entry in current if entry.value.is_hard]
     soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
+    soft = take_turns(soft, lambda entry: entry.category)
+
+    totals: list[str] = []
+    if unlisted := hard[_MAX_HARD:]:
+        totals.append(f"More hard limits in your profile: {len(unlisted):,}.")
+    if unlisted := soft[_MAX_SOFT:]:
+        totals.append(f"More in your profile: {describe_counts(entry.category for entry in unlisted)}.")
 
     busy_spans = [appointment.busy.span for appointment in after.busy]
     counts = {
-        "More hard limits in your profile": len(hard[_MAX_HARD:]),
-        "More preferences, ratings and facts in your profile": len(soft[_MAX_SOFT:]),
         "Busy times": sum(span.document in files for span in busy_spans if span),
         "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
         "Statements that have expired, or that newer ones replace": len(stated) - len(current),
     }
+    totals += [f"{label}: {count:,}." for label, count in counts.items() if count]
+
     ended = [entry for entry in before.current if identify_claim(entry) not in holding]
     return ProfileDifference(
         learned=hard[:_MAX_HARD] + soft[:_MAX_SOFT],
-        totals=[f"{label}: {count:,}." for label, count in counts.items() if count],
+        totals=totals,
         ended=_sort_by_importance(ended),
     )
 

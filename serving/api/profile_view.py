@@ -20,6 +20,7 @@ from parley.journal import StoredEvent
 from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
+from parley.profile.categories import EntryCategory, categorise_thing
 from parley.profile.claims import identify_claim, list_standing, restore_reasons
 from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_period
@@ -53,6 +54,7 @@ class ProfileEntryOut(Schema):
     id: str
     value: ProfileValue | None = Field(default=None, description="Null for a choice or a calendar routine.")
     description: str
+    category: EntryCategory = Field(description="Its area of life.")
     status: EntryStatus
     origin: EntryOrigin | Literal["choice", "calendar"]
     choice: EntryChoice | None = None
@@ -114,6 +116,7 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
     return ProfileEntryOut(
         id=first.evidence_id,
         description=f"Busy {label}",
+        category="time",
         status="confirmed",
         origin="calendar",
         confidence=1.0,
@@ -160,6 +163,7 @@ def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEnt
     return ProfileEntryOut(
         id=id,
         description=decision.description,
+        category=categorise_thing(decision.best.label),
         status="confirmed",
         origin="choice",
         valid_until=decision.valid_until,
@@ -189,6 +193,7 @@ def present_entry(
         ),
         value=entry.value,
         description=entry.describe(profile.timezone, profile.titles),
+        category=entry.category,
         confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
         confirmed=confirmed,
         audience=entry.audience,

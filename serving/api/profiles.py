@@ -29,6 +29,7 @@ from parley.events.twin import ChoiceMade
 from parley.identity import PersonId, ProjectId, SessionId, make_chat_key, new_transaction, twin_address
 from parley.journal import NewEvent, select_events
 from parley.profile.base import Audience
+from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
 from parley.profile.entries import Change, Statement
 from parley.profile.plain_views import widen_plain_view
@@ -117,6 +118,7 @@ class ProfileOut(Schema):
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
+    categories: dict[EntryCategory, str] = Field(description="The title of each category, in the order for a list.")
     unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
     questions: list[Question] = Field(description="What the twin asks because of text that it did not understand.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
@@ -314,6 +316,7 @@ async def get_profile(
     access: Access,
     uid: Uid,
     as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
+    category: Annotated[EntryCategory | None, Field(description="Return only the entries of this category.")] = None,
 ) -> ProfileOut:
     """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
     person = await services.adapters.registry.get_person(uid)
@@ -332,6 +335,11 @@ async def get_profile(
         head=await services.adapters.journal.head(stream),
     )
 
+    if as_of:
+        entries = [entry for entry in entries if entry.is_valid_at(as_of)]
+    if category:
+        entries = [entry for entry in entries if entry.category == category]
+
     style = await services.twin(uid).call(TwinMemory.voice)
     choices = [choice for choice in stored.decisions.values() if choice.valid_until is None]
     return ProfileOut(
@@ -342,7 +350,8 @@ async def get_profile(
         mediator=list_wordings(stored, "mediator"),
         voice=describe_style(style, person.name),
         style=dict(compute_style_metrics(style)),
-        entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
+        entries=entries,
+        categories=CATEGORY_TITLES,
         unread=list(stored.unread),
         questions=ask_about_unread(stored),
         manner=estimate_manner(style, stored.tuning),

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
-from itertools import groupby
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -29,6 +28,7 @@ from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembe
 from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent, select
 from parley.people import Person
+from parley.profile.categories import CATEGORY_TITLES
 from parley.profile.entries import Profile, ProfileEntry
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
@@ -259,7 +259,7 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 
 
 def _render_profile(profile: Profile) -> Iterator[str]:
-    """Yield the lines of `profile.md`: the person's values, their entries by type, and their busy times."""
+    """Yield the lines of `profile.md`: the person's values, their entries by category, and their busy times."""
     yield "# Your profile"
 
     if profile.value_summary:
@@ -269,8 +269,10 @@ def _render_profile(profile: Profile) -> Iterator[str]:
         if value.origin == "llm":
             yield from (f'    - "{evidence.quote}"' for evidence in value.evidence)
 
-    for kind, entries in groupby(sorted(profile.entries, key=_format_type), _format_type):
-        yield f"\n## {kind.capitalize()}\n"
+    for category, title in CATEGORY_TITLES.items():
+        entries = [entry for entry in profile.entries if entry.category == category]
+        if entries:
+            yield f"\n## {title}\n"
         for entry in entries:
             yield _render_entry(entry, profile)
 
@@ -291,11 +293,6 @@ def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
 
     quote = " ".join(entry.quote.split())
     return f'- **{describe_entry(entry, profile)}**: "{quote}" ({", ".join(details)})'
-
-
-def _format_type(entry: ProfileEntry) -> str:
-    """Return the type of an entry's value as words, for a heading."""
-    return entry.value.type.replace("_", " ")
 
 
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:

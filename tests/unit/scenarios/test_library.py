@@ -249,3 +249,13 @@ def test_a_ranking_explains_itself_in_sentences() -> None:
     answer = Twin("Ana", "I love Python", "Dislikes:\n- Java").ask("Python or Java?")
     assert "You said: “I love Python”. I go by what you told me" in answer.text
     assert "Java: 1 of 5. Does not like Java. I go by" in answer.text
+
+
+def test_a_large_twin_prints_its_hard_limits_and_counts_the_rest() -> None:
+    tastes = [
+        f"I love {style} {dish}."
+        for style in ("Thai", "Greek", "spicy", "cold")
+        for dish in ("soup", "rice", "salad", "bread", "fish", "curry", "cake", "tea")
+    ]
+    lines = str(Twin("Ana", " ".join([*tastes, "I am allergic to peanuts."]))).splitlines()
+    assert lines[2::2] == ["    Food and drink (32)", "    I cannot have any peanut."]

@@ -5,7 +5,9 @@ from datetime import UTC, datetime, timedelta
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
+from parley.profile.tastes import Opinion
 from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
 from parley.records import Span
 from serving.api.import_review import compare_profiles, merge_notes
 
@@ -25,6 +27,16 @@ def test_an_old_diet_is_listed_before_a_hundred_newer_limits() -> None:
     difference = compare_profiles(before, after, {FILE})
     assert [entry.id for entry in difference.learned[:2]] == ["0", "100"]
     assert difference.totals == ["More hard limits in your profile: 76."]
+
+
+def test_the_examples_come_from_each_category_and_the_rest_is_counted() -> None:
+    skills = [Skill(name=f"craft {number}") for number in range(10)]
+    views = [Opinion(statement=f"Rule {number} is fair") for number in range(100)]
+    before = Profile(person="ana", name="Ana")
+    after = before.replace(entries=[build_entry(day, value) for day, value in enumerate([*skills, *views])])
+    difference = compare_profiles(before, after, {FILE})
+    assert {entry.category for entry in difference.learned} == {"skills", "views"}
+    assert difference.totals == ["More in your profile: Skills (8), Views and values (97)."]
 
 
 def test_equal_notes_become_one_line_with_their_total() -> None:
