@@ -2,13 +2,31 @@
 
 import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { fold, select, toast } from "../lib/widgets.js";
+import { formatNumber } from "../lib/format.js";
+import { createGroupedList } from "../lib/grouped-list.js";
+import { select, toast } from "../lib/widgets.js";
 
 export const AUDIENCES = [
   ["group", "Allowed projects"],
   ["mediator", "Only the mediator"],
   ["self", "Only my twin"],
 ];
+
+const HARD_LIMITS = "Hard limits";
+
+/** The title, the explanation and the search's label for the list of each audience. */
+const LISTS = {
+  group: [
+    "Allowed projects may hear",
+    "Your twin says each only in the projects where you allow its source.",
+    "Search what projects may hear",
+  ],
+  mediator: [
+    "Only the mediator may hear",
+    "The mediator is the AI that drafts a result. It gets only these words, in confidence.",
+    "Search what the mediator may hear",
+  ],
+};
 
 /**
  * An entry's wording with the choice of its audience, which is saved at once. `reload` then shows what is stored.
@@ -40,31 +58,28 @@ export function renderWording(me, { id, text }, audience, reload) {
 }
 
 /**
- * What each audience may hear. All but a number of `visible` wordings are folded.
- * @param {Session} me @param {Pick<Api.ProfileOut, "group" | "mediator">} profile @param {Action} reload
- * @param {number} visible
+ * What an audience may hear, by category and with hard limits first. Return the folded `element`, and `show(profile)`.
+ * @param {Session} me @param {keyof typeof LISTS} audience @param {Action} reload
  */
-export function renderAudiences(me, { group, mediator }, reload, visible) {
-  /** @param {Api.Source[]} wordings @param {string} audience */
-  const render = (wordings, audience) => wordings.map((wording) => renderWording(me, wording, audience, reload));
-  return [
-    h(
-      "small",
-      group.length
-        ? "It says each only in the projects where you allow its source."
-        : "Nothing yet. Your entries still count in your twin’s sealed ballots.",
-    ),
-    fold(render(group, "group"), visible, "more-heard"),
-    mediator.length > 0 &&
-      h(
-        "details",
-        { id: "mediator" },
-        h("summary", `Only the mediator may hear (${mediator.length})`),
-        h(
-          ".stack",
-          h("small", "The mediator is the AI that drafts a result. It gets only these words, in confidence."),
-          render(mediator, "mediator"),
-        ),
-      ),
-  ];
+export function createWordings(me, audience, reload) {
+  const [title, explanation, searchLabel] = LISTS[audience];
+  /** @param {{ heading: string, text: string, wording: Api.Source }} row */
+  const renderRow = ({ wording }) => h("li", renderWording(me, wording, audience, reload));
+  const list = createGroupedList(searchLabel, renderRow);
+  const summary = h("summary");
+  const element = h("details", summary, h(".stack", h("small", explanation), list.element));
+
+  /** @param {Api.ProfileOut} profile */
+  const show = ({ entries, categories, [audience]: wordings }) => {
+    const byId = new Map(entries.map((entry) => [entry.id, entry]));
+    const rows = wordings.map((wording) => {
+      const { hard, category } = byId.get(wording.id);
+      const heading = hard ? HARD_LIMITS : categories[category];
+      return { wording, heading, text: `${categories[category]} ${wording.text}` };
+    });
+    element.hidden = !rows.length;
+    summary.textContent = `${title} (${formatNumber(rows.length)})`;
+    list.show([HARD_LIMITS, ...Object.values(categories)], rows);
+  };
+  return { element, show };
 }

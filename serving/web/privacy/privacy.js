@@ -1,14 +1,13 @@
 // The part of the twin's page on what it could say, how it speaks in each project, and what it has said.
 
 import { get } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { fold } from "../lib/widgets.js";
 import { listGuestRooms } from "../projects/guest-rooms.js";
-import { renderAudiences } from "./audiences.js";
+import { createWordings } from "./audiences.js";
 import { renderModes } from "./choice.js";
 import { renderLog } from "./log.js";
 
-const VISIBLE_WORDINGS = 2;
 const VISIBLE_PROJECTS = 3;
 
 /**
@@ -23,15 +22,20 @@ export async function createSharing(me, reload) {
     title: `“${question}”`,
     room: room_id,
   }));
-  const wordings = h(".stack.spoken");
+  const nothing = h("small", "Nothing yet. Your entries still count in your twin’s sealed ballots.");
+  const group = createWordings(me, "group", reload);
+  const mediator = createWordings(me, "mediator", reload);
   /** @param {Api.ProfileOut} profile */
-  const show = ({ group, mediator }) =>
-    redraw(wordings, [group, mediator], () => renderAudiences(me, { group, mediator }, reload, VISIBLE_WORDINGS));
+  const show = (profile) => {
+    nothing.hidden = profile.group.length > 0;
+    group.show(profile);
+    mediator.show(profile);
+  };
   const modes = renderModes(me, [...memberships, ...seats], reload);
   const element = h(
     ".card.stack",
     h("h2", "What your twin could say"),
-    wordings,
+    h(".stack.spoken", nothing, group.element, mediator.element),
     h("h3", "How your twin speaks for you"),
     modes.length
       ? fold(modes, VISIBLE_PROJECTS, "more-modes", "ul.lines")

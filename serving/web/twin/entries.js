@@ -1,27 +1,18 @@
 // The list of a twin's entries, and the dialog that corrects them.
 
 import { del, patch } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
-import { actions, button, confirmErasure, fold, input, openDialog, quietButton, tag, toast } from "../lib/widgets.js";
+import { h } from "../lib/dom.js";
+import { actions, button, confirmErasure, openDialog, quietButton, tag, toast } from "../lib/widgets.js";
 import { formatDate, formatTime, joinParts } from "../lib/format.js";
+import { createGroupedList } from "../lib/grouped-list.js";
 import { showConflicts } from "../notifications/questions.js";
 import { renderWording } from "../privacy/audiences.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
 
-/** The headings by type of value, or else by origin. */
-const KINDS = {
-  preference: "Likes and dislikes",
-  opinion: "Opinions",
-  skill: "Skills",
-  availability: "Your time",
-  calendar: "From your calendar",
-  choice: "You chose",
-  relationship: "Your people",
-  other: "Other entries",
-  superseded: "No longer true",
-};
+const LIMITS = "Your limits";
+const PAST = "Ended or replaced";
 
 /** The button label and the confirmation for each kind of correction. */
 const CHANGES = {
@@ -32,44 +23,37 @@ const CHANGES = {
 };
 
 /**
- * Return the folded `element`, and `show(profile)`. It leaves out the limits, which are all in the summary.
+ * Return the folded `element`, and `show(profile)`. The summary has all limits, so only a search lists them here.
  * @param {Session} me @param {Action} reload
  */
 export function createEntries(me, reload) {
-  const list = h(".stack");
+  /** @param {{ heading: string, text: string, entry: Api.ProfileEntryOut }} row */
+  const renderRow = ({ entry }) => renderEntry(me, entry, reload);
+  const list = createGroupedList("Search entries", renderRow);
   /** @type {Api.ProfileOut} */
   let profile;
-  const show = (latest = profile) => {
+  /** @param {Api.ProfileOut} latest */
+  const show = (latest) => {
     profile = latest;
-    const query = search.value.trim().toLowerCase();
-    const others = profile.entries.filter(({ id }) => !profile.summary.limits.includes(id));
-    const found = others.filter((entry) =>
-      `${entry.description} ${entry.evidence.quote}`.toLowerCase().includes(query),
-    );
-    redraw(list, found, () => Object.entries(KINDS).map(([kind, title]) => renderKind(kind, title, found)));
+    list.show([LIMITS, ...Object.values(profile.categories), PAST], listRows(profile));
   };
-  /** @param {string} kind @param {string} title @param {Api.ProfileEntryOut[]} found */
-  const renderKind = (kind, title, found) => {
-    const rows = found.filter((entry) => findKind(entry) === kind).map((entry) => renderEntry(me, entry, reload));
-    return rows.length > 0 && h("div", h("h3", title), fold(rows, 10, `more-${kind}`, "ul.lines"));
-  };
-  const search = input("search", {
-    type: "search",
-    placeholder: "Search",
-    "aria-label": "Search entries",
-    oninput: () => show(),
-  });
   const controls = actions(
     button("Add an entry", () => editEntry(me, null, reload)),
     button("Waking and working hours", () => editHours(me, profile.entries, reload)),
   );
-  return { show, element: h("details.card", h("summary", h("h2", "Entries")), h(".stack", controls, search, list)) };
+  return { show, element: h("details.card", h("summary", h("h2", "Entries")), h(".stack", controls, list.element)) };
 }
 
-/** @param {Api.ProfileEntryOut} entry */
-function findKind({ value, origin, superseded }) {
-  const kind = superseded ? "superseded" : (value?.type ?? origin);
-  return kind in KINDS ? kind : "other";
+/** Give each entry its heading and the words that find it, newest first. @param {Api.ProfileOut} profile */
+function listRows({ entries, categories, summary }) {
+  const limits = new Set(summary.limits);
+  const rows = entries.map((entry) => {
+    const title = categories[entry.category];
+    const text = `${title} ${entry.description} ${entry.evidence.quote}`;
+    if (limits.has(entry.id)) return { entry, text, heading: LIMITS, isOnlyForSearch: true };
+    return { entry, text, heading: entry.superseded ? PAST : title };
+  });
+  return rows.sort((first, second) => Date.parse(second.entry.valid_from) - Date.parse(first.entry.valid_from));
 }
 
 /** @param {string} text @param {Child} notes @param {Action} correct */

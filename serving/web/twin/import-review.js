@@ -32,7 +32,7 @@ export function renderReview(me, review, projects, reload) {
     (review.asks_for_limits || review.unread.length > 0) &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
     renderPart("Whose words were read", speakers),
-    renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), 10),
+    renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
     review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
     renderPart("No longer holds", ended.map(renderEntry)),

@@ -181,7 +181,6 @@ def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.expect_text("Saved.")
     tab.press("Close")
     tab.check_layout("profile")
-    tab.type("Search entries", "sardines")
     tab.change_entry("Loves grilled sardines", "Not me")
     expect(tab.entry("grilled sardines")).to_have_count(0)
     assert "sardines" not in deployment.make_client("ana").ask("ana", STORY.people[0].ask)["answer"]

@@ -90,6 +90,33 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
     assert [value.text for value in client.api.get_profile(uid).summary.account] == ["I like jazz."]
 
 
+def test_many_entries_are_folded_and_searched_by_category(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("mara-page")
+    skills = [{"value": {"type": "skill", "name": f"craft {number}"}} for number in range(70)]
+    client.http.post(f"/twin/{uid}/profile/entries", json={"entries": skills}).raise_for_status()
+    client.ask(uid, "I am allergic to kiwi. I love crêpes. I love jazz.")
+    assert [entry.description for entry in client.api.get_profile(uid, category="leisure").entries] == ["Loves jazz"]
+
+    tab.open_as(uid, server.url)
+    tab.unfold("Entries")
+    card = tab.page.locator("details.card[open]")
+    rows = card.get_by_role("listitem")
+    expect(card.locator(".group > summary")).to_have_text(["Food and drink 1", "Skills 70", "Leisure 1"])
+    expect(rows).to_have_count(0)
+    tab.unfold("Skills")
+    tab.press("Show 50 more")
+    tab.press("Change", rows.last)
+    tab.press("Not me")
+    expect(card).to_contain_text("Skills 69")
+    expect(rows).to_have_count(60)
+
+    tab.type("Search entries", "food")
+    expect(rows).to_contain_text(["Allergic to kiwi", "Loves crêpes"])
+    tab.type("Search entries", "crepes love")
+    expect(rows).to_have_count(1)
+    tab.check_layout("twin-search")
+
+
 def test_only_the_operator_is_offered_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     offer = tab.page.get_by_role("link", name="Connect an LLM")
     tab.page.goto(server.url)
