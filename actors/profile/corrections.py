@@ -8,13 +8,15 @@ from typing import get_args
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import is_repetition, list_stand_ins, resolve_entries
 from actors.profile.value_summary import build_summary
+from actors.profile.views import apply_links
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
-from parley.events.twin import Corrected, Forgotten, UnreadDismissed
+from parley.events.twin import Corrected, Forgotten, LinkAnswered, UnreadDismissed
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.base import Audience, BaseValue
+from parley.profile.claims import identify_claim
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
@@ -43,9 +45,22 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     if entry in profile.decisions:
         return build_correction(fold, [entry], change, key, at)
     target = find_entry(profile, entry)
+    if change != "confirm":
+        return build_correction(fold, find_repetitions(profile, target), change, key, at)
+
     # Confirming revives an ended entry, but must not revive its ended repetitions along with a current one.
-    ids = [entry] if change == "confirm" and not target.superseded_at else find_repetitions(profile, target)
-    return build_correction(fold, ids, change, key, at)
+    ids = find_repetitions(profile, target.replace(view=None)) if target.superseded_at else [entry]
+    events = build_correction(fold, ids, change, key, at)
+    for link in target.links:
+        if target.superseded_at and link.effect != "repeated":
+            events.append(build_link_answer(fold, LinkAnswered(entry=entry, other=link.other, holds=False), key, at))
+    return events
+
+
+def build_link_answer(fold: ProfileFold, answer: LinkAnswered, key: str, at: datetime) -> NewEvent:
+    """Build the journal event of an answer about a link. Several answers can share the idempotency `key`."""
+    key = f"link-answer:{key}:{answer.entry}:{answer.other}"
+    return NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=answer)
 
 
 def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime) -> list[NewEvent]:
@@ -85,7 +100,8 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
     statements = {id: statement for id, statement in fold.statements.items() if not statement.is_unread}
     statements |= {id: statements[id].replace(status="confirmed") for id in ids}
     before = fold.profile
-    after = before.replace(entries=resolve_entries(statements, fold.state.read_at))
+    now = fold.state.read_at
+    after = before.replace(entries=apply_links(resolve_entries(statements, now), fold.state.links, now))
 
     def is_as_strict(new: ProfileEntry, old: ProfileEntry) -> bool:
         """Whether a limit lasts at least as long after the confirmation as before, and has no more exceptions."""
@@ -121,8 +137,15 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
 
 
 def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
-    """Return the ID of the entry, then those of all others that make the same claim."""
-    return [entry.id, *(other.id for other in profile.entries if other.id != entry.id and is_repetition(entry, other))]
+    """Return the ID of the entry, then those of all others that make the same claim or are linked as repetitions.
+
+    A link does not reach a hard limit or a confirmed entry: its person is asked about that.
+    """
+    linked = [other for other in profile.entries if entry.view and other.view == entry.view]
+    confirmed = {identify_claim(other) for other in linked if other.status == "confirmed"}
+    claims = {identify_claim(entry)} | (set(map(identify_claim, linked)) - confirmed)
+    others = [other.id for other in profile.entries if other.id != entry.id and identify_claim(other) in claims]
+    return [entry.id, *others]
 
 
 def build_correction(

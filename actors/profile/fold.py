@@ -7,11 +7,13 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from actors.profile.bookings import find_event_uid
+from actors.profile.links import LinkState
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
 from actors.profile.unread import UnreadState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
 from actors.profile.value_summary import ValueSummaryState
+from actors.profile.views import apply_links
 from actors.profile.voice import WritingSample, derive_tuning
 from parley.events.base import Erased, ProjectScoped
 from parley.events.chat import AnswerRated, MessageAnswered, MessageSent, SessionSummarised
@@ -161,6 +163,7 @@ class FoldState(BaseModel):
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
     sources: SourceState = Field(default_factory=SourceState)
+    links: LinkState = Field(default_factory=LinkState)
     unread: UnreadState = Field(default_factory=UnreadState)
     told: ToldState = Field(default_factory=ToldState)
 
@@ -196,6 +199,7 @@ class ProfileFold:
         self._next_expiry: datetime | None = None  # of an entry of that profile
         self._entries: dict[str, ProfileEntry] = {}  # the last result of `_resolve`
         self._resolved: dict[str, Statement] = {}  # the statements that it came from
+        self._relinked: set[str] = set()  # the entries whose links have changed since
         self._booked: dict[str, list[KnownBusy]] = {}  # the appointments of each booking
 
     def rename(self, name: str, timezone: str) -> None:
@@ -268,6 +272,7 @@ class ProfileFold:
             self._apply(event_id, stored)
             state.value_summary.apply(event_id, event)
             state.sources.apply(stored)
+            self._relinked.update(state.links.apply(stored, state.statements))
             state.told.apply(stored, state.statements)
             self._advance_time(stored.recorded_at)
             state.position = stored.version
@@ -318,15 +323,10 @@ class ProfileFold:
             """Whether a span lies in one of the files with these hashes. False without a span."""
             return span is not None and span.document in documents
 
-        keys: set[str] = set()
-        for statement in self.statements.values():
-            if is_in(statement.span, files):
-                keys.update([statement.key, *statement.supersedes])
-
-        shown = {id for id, appointment in self.state.busy.items() if is_in(appointment.busy.span, files)}
-        for id, statement in self.statements.items():
-            if keys.intersection([statement.key, *statement.supersedes]) and not is_in(statement.span, without):
-                shown.add(id)
+        stated = [statement for statement in self.statements.values() if is_in(statement.span, files)]
+        related = select_affected(self.statements, stated, self.state.links.list_linked_keys(self.statements))
+        shown = {id for id, statement in related.items() if not is_in(statement.span, without)}
+        shown.update(id for id, appointment in self.state.busy.items() if is_in(appointment.busy.span, files))
 
         unread = [sentence for sentence in self.profile.unread if is_in(sentence.span, files)]
         profile = self._build_profile(lambda id: id in shown)
@@ -334,7 +334,7 @@ class ProfileFold:
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
-        hidden = {entry_id for entry_id, statement in self.statements.items() if statement.private}
+        hidden = {entry.id for entry in self.profile.entries if entry.private}
         hidden.update(entry_id for entry_id, post in self.state.posts.items() if post in self.state.hidden_posts)
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
@@ -362,7 +362,7 @@ class ProfileFold:
         )
 
     def _resolve(self, statements: dict[str, Statement]) -> tuple[ProfileEntry, ...]:
-        """Turn statements into entries as `resolve_entries` does, reusing the result of the last call.
+        """Turn statements into entries with `resolve_entries` and their links, reusing the result of the last call.
 
         Only what differs from that call, or may have expired since, is resolved again.
         """
@@ -370,11 +370,16 @@ class ProfileFold:
         changed += (
             old for id, old in self._resolved.items() if statements.get(id) is not old or self._entries[id].valid_until
         )
+        links = self.state.links
+        known = links.disowned | self._resolved | statements
+        changed += (known[id] for id in self._relinked if id in known)
+        self._relinked.clear()
 
         if changed or not statements:
-            affected = select_affected(statements, changed)
+            affected = links.keep_secrets(select_affected(statements, changed, links.list_linked_keys(known)))
             worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
-            entries = self._entries | {entry.id: entry for entry in resolve_entries(worded, self.state.read_at)}
+            resolved = apply_links(resolve_entries(worded, self.state.read_at), links, self.state.read_at)
+            entries = self._entries | {entry.id: entry for entry in resolved}
             self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
             self._resolved = statements
         return tuple(self._entries.values())

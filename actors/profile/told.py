@@ -11,7 +11,9 @@ from parley.events.twin import (
     Corrected,
     Disclosed,
     DisclosureWithdrawn,
+    EntriesLinked,
     Forgotten,
+    LinkAnswered,
     PostHidden,
     PreferenceStated,
     ReleaseChanged,
@@ -22,7 +24,17 @@ from parley.posts import derive_post_id
 from parley.profile.entries import Statement
 from parley.rooms.debate import DisclosureRecord, Reach
 
-_MayRestrict = Corrected | Forgotten | PostHidden | ConsentChanged | ReleaseChanged | FilesLinked | PreferenceStated
+_MayRestrict = (
+    EntriesLinked
+    | LinkAnswered
+    | Corrected
+    | Forgotten
+    | PostHidden
+    | ConsentChanged
+    | ReleaseChanged
+    | FilesLinked
+    | PreferenceStated
+)
 
 
 class Told(BaseModel):

@@ -5,7 +5,7 @@ lasting one in place, and `actors.profile.selection` chooses between them when a
 """
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from parley.profile.claims import identify_claim
@@ -29,7 +29,7 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
         One entry per statement, oldest first.
     """
     ordered = sorted(statements.items(), key=make_sort_key)
-    successors: dict[str, list[Statement]] = defaultdict(list)
+    successors: dict[str, dict[str, Statement]] = defaultdict(dict)
     entries: list[ProfileEntry] = []
     for entry_id, statement in reversed(ordered):
         key = statement.key
@@ -37,25 +37,34 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
         # What an ended statement replaced stays replaced.
         as_stated = statement.replace(valid_until=None) if statement.was_ended else statement
         for ended_key in {key, *statement.supersedes}:
-            successors[ended_key].append(as_stated)
+            successors[ended_key][entry_id] = as_stated
 
     for change in [entry for entry in entries if entry.begins_later and not entry.superseded_at]:
         for index, entry in enumerate(entries):
             if not entry.superseded_at and _is_still_ahead(change, entry):
-                entries[index] = _resolve_entry(entry.id, entry, [change], now)
+                entries[index] = _resolve_entry(entry.id, entry, {change.id: change}, now)
     return _merge_into_confirmed(_prefer_dated(entries[::-1]))
 
 
-def select_affected(statements: Mapping[str, Statement], changed: Sequence[Statement]) -> dict[str, Statement]:
-    """Return the statements that share a key with the `changed` ones, or may be linked to them by supersession.
+def select_affected(
+    statements: Mapping[str, Statement], changed: Sequence[Statement], linked: Iterable[tuple[str, str]]
+) -> dict[str, Statement]:
+    """Return the statements that a key, supersession or the `linked` pairs of keys connect with the `changed` ones.
 
     Only these need to be resolved again.
     """
-    keys = {key for statement in changed for key in (statement.key, *statement.supersedes)}
-    superseding = [statement for statement in statements.values() if statement.supersedes]
-    linked = {key for statement in superseding for key in (statement.key, *statement.supersedes)}
-    if keys & linked:
-        keys |= linked
+    named = [(statement.key, key) for statement in statements.values() for key in statement.supersedes]
+    neighbours: dict[str, list[str]] = defaultdict(list)
+    for first, second in (*named, *linked):
+        neighbours[first].append(second)
+        neighbours[second].append(first)
+
+    keys: set[str] = set()
+    pending = [key for statement in changed for key in (statement.key, *statement.supersedes)]
+    while pending:
+        key = pending.pop()
+        keys.add(key)
+        pending += neighbours.pop(key, ())
     return {id: statement for id, statement in statements.items() if statement.key in keys}
 
 
@@ -68,6 +77,8 @@ def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
     """Whether the entry is no longer true. One that was superseded by a repetition still is."""
     if entry.superseded_at is None:
         return False
+    if entry.view:
+        return not any(other.view == entry.view for other in profile.current)
     key = entry.key
     return not any(other.key == key and is_repetition(entry, other) for other in profile.current)
 
@@ -92,11 +103,23 @@ def contradicts(later: Statement, earlier: Statement) -> bool:
     return _replaces(later, earlier) and not is_repetition(later, earlier)
 
 
-def stands_in(exception: Statement, rule: Statement) -> bool:
+def stands_in(exception: Statement, rule: ProfileEntry) -> bool:
     """Whether `exception` takes the place of `rule` where and while it applies, as a holiday's budget does.
 
-    It must be about the same thing, and have a narrower scope or be temporary (and newer, if both are). A vital limit
-    has no exceptions.
+    It must be about the same thing, name the rule or be linked to it.
+    """
+    if not can_be_exception(exception, rule):
+        return False
+    if isinstance(exception, ProfileEntry) and rule.is_linked("narrowed", exception.id):
+        return True
+    is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
+    return is_named or _share_subject(exception, rule)
+
+
+def can_be_exception(exception: Statement, rule: Statement) -> bool:
+    """Whether `exception` has a narrower scope than `rule`, or is temporary (and newer, if both are).
+
+    A vital limit has no exceptions.
     """
     if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
         return False
@@ -106,8 +129,7 @@ def stands_in(exception: Statement, rule: Statement) -> bool:
 
     is_narrower = not exception.scope.covers(rule.scope) or bool(get_category(exception) and not get_category(rule))
     is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
-    is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
-    return (is_narrower or is_shorter) and (is_named or _share_subject(exception, rule))
+    return is_narrower or is_shorter
 
 
 def get_category(statement: Statement) -> str | None:
@@ -139,28 +161,36 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
 
 
 def _resolve_entry(
-    entry_id: str, statement: Statement, successors: Sequence[Statement], now: datetime | None
+    entry_id: str, statement: Statement, successors: Mapping[str, Statement], now: datetime | None
 ) -> ProfileEntry:
     """Turn a statement into an entry that says when it was replaced or expires.
 
-    `successors` are the later statements that name its key, newest first.
+    `successors` are the later statements that name its key, by ID and newest first.
     """
     valid_until = statement.valid_until
     replaced_at = None
-    for later in reversed(successors):
+    ends: dict[datetime | None, str] = {}
+    for later_id, later in reversed(successors.items()):
         if _is_protected(statement, later) or not _replaces(later, statement):
             continue
+        ends.setdefault(find_end(statement, later), later_id)
         if not later.begins_later:
-            replaced_at = later.valid_from if later.valid_from >= statement.stated_at else later.stated_at
+            replaced_at = find_end(statement, later)
             break
         valid_until = min(later.valid_from, valid_until or later.valid_from)
 
     has_expired = statement.is_ending or (now is not None and valid_until is not None and valid_until <= now)
     superseded_at = min(filter(None, [replaced_at, valid_until if has_expired else None]), default=None)
     fields = dict(statement) | {"id": entry_id, "valid_until": valid_until, "superseded_at": superseded_at}
+    fields["ended_by"] = ends.get(superseded_at)
     if valid_until and not statement.valid_until:
         fields["was_ended"] = True
     return ProfileEntry.model_construct(**fields)
+
+
+def find_end(earlier: Statement, later: Statement) -> datetime:
+    """Return when a later statement takes over: when it begins, unless the earlier one was stated after that."""
+    return later.valid_from if later.valid_from >= earlier.stated_at else later.stated_at
 
 
 def _replaces(later: Statement, earlier: Statement) -> bool:
@@ -240,12 +270,13 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:
     """Supersede suggestions that only repeat a permanent confirmed entry, so that it is listed once."""
     permanent = [entry for entry in entries if not (entry.superseded_at or entry.valid_until or entry.begins_later)]
-    confirmed = {(entry.key, entry.value) for entry in permanent if entry.status == "confirmed"}
+    confirmed = {(entry.key, entry.value): entry.id for entry in permanent if entry.status == "confirmed"}
 
     merged = []
     for entry in entries:
-        is_repeated = entry.status == "suggested" and (entry.key, entry.value) in confirmed
-        merged.append(entry.replace(superseded_at=entry.superseded_at or entry.stated_at) if is_repeated else entry)
+        original = confirmed.get((entry.key, entry.value))
+        is_repeated = original and entry.status == "suggested" and not entry.superseded_at
+        merged.append(entry.replace(superseded_at=entry.stated_at, ended_by=original) if is_repeated else entry)
     return tuple(merged)
 
 
@@ -257,8 +288,9 @@ def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         if entry.is_dated and (entry.is_ending or not (entry.superseded_at or entry.valid_until or entry.begins_later)):
             for key in {entry.key, *entry.supersedes}:
                 dated[key].append(entry)
-        is_outranked = not entry.superseded_at and any(_outranks(other, entry) for other in dated[entry.key])
-        result.append(entry.replace(superseded_at=entry.stated_at) if is_outranked else entry)
+        rivals = () if entry.superseded_at else dated[entry.key]
+        winner = next((other for other in rivals if _outranks(other, entry)), None)
+        result.append(entry.replace(superseded_at=entry.stated_at, ended_by=winner.id) if winner else entry)
     return result
 
 

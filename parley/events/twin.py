@@ -116,12 +116,21 @@ class Corrected(Event):
 
 
 class EntriesLinked(Event):
-    """An LLM found that the entry `later` repeats or ends the entry `earlier`. The event's ID is that of the link."""
+    """An LLM found that the entry `later` repeats or ends the entry `earlier`."""
 
     kind: Literal["entries_linked"] = "entries_linked"
     later: EventId
     earlier: EventId
     relation: Literal["repeats", "ends"]
+
+
+class LinkAnswered(Event):
+    """The person agreed to what the entry `other` does to `entry` through a link, or undid that for good."""
+
+    kind: Literal["link_answered"] = "link_answered"
+    entry: EventId
+    other: EventId
+    holds: bool
 
 
 class EntriesConsolidated(Event):
@@ -364,6 +373,7 @@ TwinEvent = (
     | LimitsConfirmed
     | UnreadDismissed
     | EntriesLinked
+    | LinkAnswered
     | EntriesConsolidated
     | ValuesWritten
     | ValueStated

@@ -4,8 +4,10 @@ from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.withheld import fingerprint_sentence
 
+type Claim = tuple[object, ...]
 
-def identify_claim(statement: Statement) -> tuple[object, ...]:
+
+def identify_claim(statement: Statement) -> Claim:
     """Return a tuple that is equal for statements that repeat each other: same key, content and ending or not.
 
     Of a taste or an opinion, only the direction counts, not the strength.
@@ -23,6 +25,11 @@ def identify_claim(statement: Statement) -> tuple[object, ...]:
     return statement.key, statement.is_ending, content
 
 
+def identify_view(entry: ProfileEntry) -> Claim:
+    """Return a tuple that is equal for a profile's entries that make the same claim, or are linked as repetitions."""
+    return (entry.view,) if entry.view else identify_claim(entry)
+
+
 def fingerprint_claim(statement: Statement) -> str:
     """Hash what a statement claims, so that an erased claim can be recognised in other words."""
     return fingerprint_sentence(str(identify_claim(statement)))
@@ -30,8 +37,8 @@ def fingerprint_claim(statement: Statement) -> str:
 
 def list_outdated(profile: Profile) -> list[ProfileEntry]:
     """Return the superseded entries whose claim no current entry repeats, and which are thus no longer true."""
-    claims = set(map(identify_claim, profile.current))
-    return [entry for entry in profile.entries if entry.superseded_at and identify_claim(entry) not in claims]
+    views = set(map(identify_view, profile.current))
+    return [entry for entry in profile.entries if entry.superseded_at and identify_view(entry) not in views]
 
 
 def list_standing(profile: Profile) -> list[ProfileEntry]:
@@ -40,6 +47,7 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
     the person's own edit does.
     """
+    current = {entry.id: entry for entry in profile.current}
     standing: list[ProfileEntry] = []
     successors: dict[str, ProfileEntry] = {}
     for entry in reversed(profile.entries):
@@ -47,12 +55,21 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
         if entry.superseded_at is None:
             standing.append(entry)
             successors[key] = entry
+        elif (later := current.get(entry.ended_by or "")) and entry.is_linked("repeated", later.id):
+            successors[key] = entry
+            if _adds_to(entry, later):
+                standing.append(entry)
         elif later := successors.get(key):
             if later.origin == "form" or entry.valid_until or identify_claim(later) != identify_claim(entry):
                 del successors[key]
-            elif entry.audience not in ("self", later.audience) or _may_add_reason(entry, later):
+            elif _adds_to(entry, later):
                 standing.append(entry)
     return standing[::-1]
+
+
+def _adds_to(entry: Statement, later: Statement) -> bool:
+    """Return whether an earlier statement reaches another audience than its repetition, or may tell it more."""
+    return entry.audience not in ("self", later.audience) or _may_add_reason(entry, later)
 
 
 def _may_add_reason(entry: Statement, later: Statement) -> bool:
@@ -81,6 +98,14 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
             reasoned[key] = earlier
             if not entry.superseded_at and entry.private == earlier.private:
                 found[entry.id] = earlier
+
+    unreasoned = {entry.id: entry for entry in profile.current if not entry.reason}
+    for entry in reversed(profile.entries):
+        later = unreasoned.get(entry.ended_by or "")
+        if later and entry.is_linked("repeated", later.id):
+            earlier = reasoned.get(entry.key)
+            if earlier and earlier.view == later.view and earlier.private == later.private:
+                found.setdefault(later.id, earlier)
     return found
 
 

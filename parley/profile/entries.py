@@ -38,6 +38,8 @@ Change = Literal[
 DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
+LinkEffect = Literal["repeated", "ended", "narrowed", "withdrawn"]
+"""The other entry is listed in its place, ends it, is an exception to it, or says the same and was taken back."""
 
 MAX_UNCONFIRMED_AGE = timedelta(days=365)
 
@@ -258,12 +260,23 @@ class Statement(Value):
         return not has_expired and not (self.begins_later and self.valid_from >= end)
 
 
+class Link(Value):
+    """What the entry with the ID `other` does to an entry. While it `waits` for agreement, it does nothing."""
+
+    other: str
+    effect: LinkEffect
+    waits: bool = False
+
+
 class ProfileEntry(Statement):
     """A statement in a profile. The last four attributes are set by `actors.profile.selection`, and never stored.
 
     Attributes:
         id: Its journal ID.
         superseded_at: When it was replaced or expired.
+        ended_by: The ID of the entry that replaced it, with a change or a repetition. That one may have ended too.
+        view: Set if links join it with entries that say the same in other words, and equal for all of them.
+        links: What other entries do to it through links.
         paused: The periods [start, end) in which another entry stands in for it, earliest first.
         exempt: The IDs of the candidates to which it does not apply.
         doubt: Why it may not apply, so that it brings a question instead of a veto.
@@ -273,6 +286,9 @@ class ProfileEntry(Statement):
     id: str
     value: ProfileValue
     superseded_at: datetime | None = None
+    ended_by: str | None = Field(default=None, exclude=True)
+    view: str | None = Field(default=None, exclude=True)
+    links: tuple[Link, ...] = Field(default=(), exclude=True)
     paused: tuple[tuple[datetime, datetime], ...] = Field(default=(), exclude=True)
     exempt: frozenset[str] = Field(default=frozenset(), exclude=True)
     doubt: Literal["age", "occasion"] | None = Field(default=None, exclude=True)
@@ -287,6 +303,10 @@ class ProfileEntry(Statement):
                 if end <= start:
                     return False
         return super().holds_during(start, end)
+
+    def is_linked(self, effect: LinkEffect, other: str | None) -> bool:
+        """Whether the entry with the ID `other` has this effect on it."""
+        return any(link.other == other and link.effect == effect and not link.waits for link in self.links)
 
     @property
     def limit(self) -> Limit:
@@ -366,9 +386,12 @@ class Profile(Value):
     def excerpt(self, ids: Collection[str]) -> Self:
         """Return the part of the profile that these IDs name, without appointments.
 
-        It has those entries with their history, all unused entries, and the choices with such an ID or subject.
+        It has those entries with their history and repetitions, all unused entries, and the choices with such an ID or
+        subject.
         """
-        keys = {entry.key for entry in self.entries if entry.id in ids}
+        named = [entry for entry in self.entries if entry.id in ids]
+        views = {entry.view for entry in named if entry.view}
+        keys = {entry.key for entry in self.entries if entry.id in ids or entry.view in views}
         entries = [entry for entry in self.entries if entry.unused or (keys and entry.key in keys)]
         decisions = {id: choice for id, choice in self.decisions.items() if id in ids or choice.subject in ids}
         return self.replace(entries=entries, decisions=decisions, busy=())

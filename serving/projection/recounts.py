@@ -32,8 +32,10 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Corrected,
+    EntriesLinked,
     Forgotten,
     LimitsConfirmed,
+    LinkAnswered,
     MessageUnread,
     PreferenceStated,
     Retracted,
@@ -68,6 +70,8 @@ _AFFECTS_ROOMS = (
     | CalendarCovered
     | TimeBooked
     | Corrected
+    | EntriesLinked
+    | LinkAnswered
     | Forgotten
     | ConsentChanged
     | MessageUnread

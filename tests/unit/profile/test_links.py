@@ -1,0 +1,269 @@
+"""What links between entries do to a profile, and what they never do."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from actors.profile.corrections import plan_correction
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.profile.validity import is_outdated, list_stand_ins
+from parley.events.base import Event
+from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
+from parley.journal import StoredEvent
+from parley.profile.claims import list_outdated, restore_reasons
+from parley.profile.entries import Change, ProfileEntry
+
+START = datetime(2026, 1, 1, tzinfo=UTC)
+NOW = START + timedelta(days=100)
+LATER = NOW + timedelta(days=30)
+BUDGET = {"type": "price_limit", "amount": 40, "currency": "EUR"}
+PEANUTS = {"type": "allergy", "allergen": "peanut"}
+SECRET = {"private": True, "audience": "self"}
+
+
+class Life:
+    """A journal whose entries are named by their quotes. Its profile is built again after each event."""
+
+    def __init__(self, *liked: str) -> None:
+        self.fold = ProfileFold("ana", "Ana", "UTC")
+        self.events: list[StoredEvent] = []
+        self.ids: dict[str, str] = {}
+        self.entries: dict[str, ProfileEntry] = {}
+        for name in liked:
+            self.say(name)
+
+    def add(self, event: Event, at: datetime = NOW) -> str:
+        number = len(self.events) + 1
+        stored = StoredEvent(
+            stream="twin/ana",
+            key=str(number),
+            occurred_at=at,
+            event=event,
+            version=number,
+            recorded_at=at,
+            transaction_id=str(number),
+        )
+        self.events.append(stored)
+        self.fold.read([stored])
+        self.entries = {entry.quote: entry for entry in self.fold.profile.entries}
+        return str(stored.id)
+
+    def say(self, name: str, day: int | None = None, **changes: Any) -> None:
+        at = START + timedelta(days=len(self.ids) if day is None else day)
+        stated = {"value": like(name), "quote": name, "wording": name, "origin": "llm", "audience": "group"}
+        self.ids[name] = self.add(PreferenceStated(statement=stated | {"stated_at": at, "valid_from": at} | changes))
+
+    def link(self, later: str, relation: Any, earlier: str) -> None:
+        self.add(EntriesLinked(later=self.ids[later], earlier=self.ids[earlier], relation=relation))
+
+    def answer(self, entry: str, other: str, *, holds: bool) -> None:
+        self.add(LinkAnswered(entry=self.ids[entry], other=self.ids[other], holds=holds))
+
+    def correct(self, name: str, change: Change) -> None:
+        for new in plan_correction(self.fold, self.ids[name], change, "key", NOW):
+            self.add(new.event)
+
+    def list_used(self, project: str = "trip") -> list[str]:
+        return [entry.quote for entry in DisclosurePolicy(self.fold, project).profile.current]
+
+    def list_spoken(self) -> list[str]:
+        return [entry.quote for entry in DisclosurePolicy(self.fold, "trip").list_entries("group")]
+
+
+def like(subject: str, score: float = 0.7) -> dict[str, Any]:
+    return {"type": "preference", "subject": subject, "score": score}
+
+
+@pytest.mark.parametrize("ended", ["coffee", "espresso"])
+def test_ending_a_view_ends_its_repetitions(ended: str) -> None:
+    life = Life("coffee", "espresso", "tea")
+    life.link("espresso", "repeats", "coffee")
+    life.link("tea", "ends", ended)
+
+    assert life.list_used() == ["tea"]
+    assert [entry.ended_by for entry in list_outdated(life.fold.profile)] == [life.ids["tea"]] * 2
+
+
+def test_an_ending_by_key_reaches_linked_repetitions() -> None:
+    life = Life("coffee", "espresso")
+    life.link("espresso", "repeats", "coffee")
+    life.say("no coffee", value=like("coffee", -1))
+
+    assert life.list_used() == ["no coffee"]
+    assert life.entries["coffee"].ended_by == life.ids["no coffee"]
+
+
+def test_a_view_that_is_stated_again_holds() -> None:
+    life = Life("coffee", "tea", "espresso")
+    life.link("tea", "ends", "coffee")
+    life.link("espresso", "repeats", "coffee")
+
+    assert life.list_used() == ["espresso"]
+
+
+@pytest.mark.parametrize("when", [{"day": -1}, {"day": 0}, {"dated_by": "upload"}])
+def test_only_a_later_statement_ends_another(when: dict[str, Any]) -> None:
+    life = Life("coffee")
+    life.say("tea", **when)
+    life.link("tea", "ends", "coffee")
+
+    assert sorted(life.list_used()) == ["coffee", "tea"]
+
+
+def test_an_announced_change_ends_a_view_when_it_begins() -> None:
+    life = Life("coffee")
+    life.say("tea", valid_from=LATER)
+    life.link("tea", "ends", "coffee")
+    assert life.list_used() == ["coffee", "tea"]
+
+    life.add(Retracted(ids=()), at=LATER)
+    assert life.list_used() == ["tea"]
+
+
+@pytest.mark.parametrize("reach", [{"scope": {"project": "work"}}, {"valid_until": LATER}])
+def test_a_narrower_statement_only_stands_in(reach: dict[str, Any]) -> None:
+    life = Life("coffee")
+    life.say("tea", **reach)
+    life.say("espresso")
+    life.link("tea", "ends", "coffee")
+    life.link("espresso", "repeats", "coffee")
+
+    assert list_stand_ins(life.entries["espresso"], life.fold.profile) == [life.entries["tea"]]
+
+
+def test_a_repetition_is_listed_once_and_loses_nothing() -> None:
+    life = Life()
+    life.say("coffee", reason="it wakes me")
+    life.say("espresso", audience="self")
+    life.link("espresso", "repeats", "coffee")
+
+    assert life.list_used() == ["espresso"]
+    assert life.list_spoken() == ["coffee"]
+    assert not list_outdated(life.fold.profile)
+    assert not is_outdated(life.entries["coffee"], life.fold.profile)
+    assert restore_reasons(life.fold.profile).current[0].reason == "it wakes me"
+
+
+@pytest.mark.parametrize("firm", [{"value": PEANUTS}, {"status": "confirmed"}])
+def test_a_limit_or_confirmed_entry_ends_only_by_agreement(firm: dict[str, Any]) -> None:
+    life = Life()
+    life.say("old", **firm)
+    life.say("new")
+    life.link("new", "ends", "old")
+    assert life.list_used() == ["old", "new"]
+
+    life.answer("old", "new", holds=True)
+    assert life.list_used() == ["new"]
+
+
+@pytest.mark.parametrize(("relation", "day"), [("repeats", -1), ("repeats", 1), ("ends", 1)])
+def test_what_gives_a_secret_away_is_secret_until_its_person_shares_it(relation: str, day: int) -> None:
+    life = Life()
+    life.say("secret", **SECRET)
+    life.say("hint", day)
+    life.link("hint", relation, "secret")
+    assert life.list_spoken() == []
+
+    life.correct("hint", "group")
+    assert life.list_spoken() == ["hint"]
+
+
+@pytest.mark.parametrize("change", ["not_me", "not_any_more", "do_not_use"])
+def test_what_was_taken_back_returns_only_if_it_is_said_anew(change: Change) -> None:
+    life = Life("coffee", "espresso")
+    life.link("espresso", "repeats", "coffee")
+    life.correct("espresso", change)
+    life.say("imported")
+    life.link("imported", "repeats", "espresso")
+    assert life.list_used() == []
+
+    life.say("anew", day=101)
+    life.link("anew", "repeats", "espresso")
+    assert life.list_used() == ["anew"]
+
+
+@pytest.mark.parametrize("relation", ["repeats", "ends"])
+def test_an_undone_link_is_not_made_again_by_any_route(relation: str) -> None:
+    life = Life("coffee", "tea", "chai")
+    life.link("tea", relation, "coffee")
+    life.answer("coffee", "tea", holds=False)
+    life.link("tea", relation, "coffee")
+    life.link("chai", "repeats", "tea")
+    life.link("chai", relation, "coffee")
+
+    assert life.list_used() == ["coffee", "chai"]
+
+
+def test_confirming_an_ended_entry_undoes_its_link() -> None:
+    life = Life("coffee", "tea")
+    life.link("tea", "ends", "coffee")
+    life.correct("coffee", "confirm")
+
+    assert life.entries["coffee"].links == ()
+
+
+def test_a_link_goes_and_returns_with_a_replaced_file() -> None:
+    life = Life("coffee", "tea")
+    life.link("tea", "ends", "coffee")
+    life.add(Retracted(ids=[life.ids["tea"]], sha256="a"))
+    assert life.list_used() == ["coffee"]
+
+    life.add(Retracted(ids=(), restores=[life.ids["tea"]], sha256="a"))
+    assert life.list_used() == ["tea"]
+
+
+NAMES = st.sampled_from("abcdef")
+STATEMENTS = st.fixed_dictionaries(
+    {
+        "day": st.integers(0, 6),
+        "value": st.sampled_from([like("tea"), like("tea", -1), like("chai"), like("jazz"), BUDGET, PEANUTS]),
+    },
+    optional={
+        "status": st.just("confirmed"),
+        "dated_by": st.just("upload"),
+        "scope": st.just({"project": "trip"}),
+        "valid_until": st.just(LATER),
+        "audience": st.sampled_from(["self", "mediator"]),
+        "private": st.just(True),
+    },
+)
+LINKS = st.lists(st.tuples(NAMES, st.sampled_from(["repeats", "ends"]), NAMES), min_size=3, max_size=10)
+
+
+@settings(max_examples=150, deadline=None)
+@given(st.lists(STATEMENTS, min_size=6, max_size=6), LINKS, st.sampled_from(["not_me", "not_any_more", "do_not_use"]))
+def test_no_links_break_the_safety_rules(
+    statements: list[dict[str, Any]], links: list[tuple[str, str, str]], change: Change
+) -> None:
+    life = Life()
+    for name, statement in zip("abcdef", statements, strict=True):
+        life.say(name, **statement)
+    life.correct("a", change)
+    before = DisclosurePolicy(life.fold, "trip").profile
+    current = {entry.id for entry in life.fold.profile.current}
+    for link in links:
+        life.link(*link)
+
+    after = {entry.id: entry for entry in DisclosurePolicy(life.fold, "trip").profile.entries}
+    assert {entry.id for entry in life.fold.profile.current} <= current
+    for old in before.current:
+        if old.value.is_hard or old.status == "confirmed":
+            assert after[old.id].superseded_at is None
+            assert after[old.id].valid_until == old.valid_until
+            assert set(after[old.id].paused) <= set(old.paused)
+
+    successors = {entry.id: entry.ended_by for entry in life.fold.profile.entries}
+    for entry in life.fold.profile.entries:
+        assert entry.restrict(life.fold.statements[entry.id].audience).audience == entry.audience
+        chain = [entry.id]
+        while successor := successors[chain[-1]]:
+            assert successor not in chain
+            chain.append(successor)
+
+    at_once = ProfileFold("ana", "Ana", "UTC")
+    at_once.read(life.events)
+    assert at_once.profile.entries == life.fold.profile.entries
