@@ -1,5 +1,6 @@
 """The product's `Twin` on stores in memory, for the library and the benchmarks."""
 
+import asyncio
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import datetime
@@ -50,9 +51,12 @@ class VolatileMemoryStore:
         self._embedder = embedder
         self._memories = defaultdict[str, dict[str, NewMemory]](dict)  # by person and ID
         self._vectors: dict[str, np.ndarray] = {}  # by text
+        self._rows: dict[str, tuple[list[NewMemory], list[NewMemory]]] = {}  # by person, until their memories change
+        self._embedding_lock = asyncio.Lock()  # Concurrent searches would each embed all new rows.
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
         """Store the memories that are new. They are embedded at the next search."""
+        self._rows.pop(person, None)
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
@@ -61,13 +65,16 @@ class VolatileMemoryStore:
 
         If `questions` is false, memories that are questions are left out.
         """
-        single, windows = plan_rows(person, list(self._memories[person].values()))
+        if person not in self._rows:
+            self._rows[person] = plan_rows(person, list(self._memories[person].values()))
+        single, windows = self._rows[person]
         rows = [row for row in (*single, *windows) if questions or not row.is_question]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
 
-        new = list(dict.fromkeys(text for text in texts if text not in self._vectors))
-        embedded = np.array(await self._embedder.embed(new), dtype=np.float32)
-        self._vectors.update(zip(new, embedded, strict=True))
+        async with self._embedding_lock:
+            new = list(dict.fromkeys(text for text in texts if text not in self._vectors))
+            embedded = np.array(await self._embedder.embed(new), dtype=np.float32)
+            self._vectors.update(zip(new, embedded, strict=True))
 
         vectors = np.array([self._vectors[text] for text in texts])
         cosines = vectors[1:] @ vectors[0]
@@ -81,6 +88,7 @@ class VolatileMemoryStore:
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> None:
         """Delete the memories of these journal events."""
+        self._rows.pop(person, None)
         stored = self._memories[person]
         self._memories[person] = {id: new for id, new in stored.items() if new.journal_id not in journal_ids}
 
