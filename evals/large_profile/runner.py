@@ -113,10 +113,10 @@ class Study:
         return {"the LLM's searches": dict(zip(questions, await asyncio.gather(*calls), strict=True))}
 
     async def _inspect_links(self, twin: ProbedTwin, cases: Cases) -> None:
-        """Note which entries the import has ended."""
-        counts, ended = grade_links(await twin.twin.memory.profile(), cases)
+        """Note which entries the import has ended or merged."""
+        counts, others = grade_links(await twin.twin.memory.profile(), cases)
         self._grades[len(twin.life)].update(counts)
-        self.details += [{"size": len(twin.life), "ended": text} for text in ended]
+        self.details += [{"size": len(twin.life), **other} for other in others]
 
     async def _ask_with_searches(
         self, twin: ProbedTwin, cases: Cases, label: str, searches: Mapping[str, tuple[str, ...]]

@@ -102,16 +102,37 @@ def grade_answer(answer: Answer, planted: Planted) -> dict[str, int]:
     }
 
 
-def grade_links(profile: Profile, cases: Cases) -> tuple[dict[str, int], list[str]]:
-    """Count what consolidation has ended, and list the ended statements that were not planted as abandoned."""
+def grade_links(profile: Profile, cases: Cases) -> tuple[dict[str, int], list[dict[str, str]]]:
+    """Count what consolidation has done, and list what it has ended or merged beyond the planted pairs.
+
+    Those need a reader's judgement, because the filler has its own changes and repetitions.
+    """
     current = {entry.quote for entry in profile.current}
+    repetitions = [planted.repeated for planted in cases.planted.values()]
     abandoned = {change.earlier for change in cases.changes}
-    others = [entry.quote for entry in profile.entries if entry.quote not in abandoned]
-    ended = [quote for quote in others if quote not in current]
+    quotes = {entry.id: entry.quote for entry in profile.entries}
+
+    resolved = 0
+    merged = 0
+    others: list[dict[str, str]] = []
+    for entry in profile.entries:
+        if entry.quote in current:
+            continue
+        successor = quotes.get(entry.ended_by or "", "")
+        is_repeated = entry.is_linked("repeated", entry.ended_by)
+        if entry.quote in abandoned and not is_repeated:
+            resolved += 1
+        elif is_repeated and {entry.quote, successor} in map(set, repetitions):
+            merged += 1
+        else:
+            others.append({"merged" if is_repeated else "ended": entry.quote, "by": successor})
+
     counts = {
         "changes of mind": len(abandoned),
-        "changes resolved": sum(change.earlier not in current and change.later in current for change in cases.changes),
-        "other entries": len(others),
-        "other entries ended": len(ended),
+        "changes resolved": resolved,
+        "repetitions": len(repetitions),
+        "repetitions merged": merged,
+        "other entries ended": sum("ended" in other for other in others),
+        "other entries merged": sum("merged" in other for other in others),
     }
-    return counts, ended
+    return counts, others

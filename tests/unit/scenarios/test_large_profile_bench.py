@@ -4,11 +4,11 @@ import random
 
 import pytest
 
-from evals.faithfulness.bench_twin import BenchEmbedder
 from evals.large_profile.cases import load_cases
 from evals.large_profile.life import Filler, plant
 from evals.large_profile.probe import ProbedTwin
 from evals.large_profile.scoring import read_prompt
+from tests.encoders import remembering_embedder
 
 CASES = load_cases("open").separate()[0]
 [QUESTION] = CASES.questions.values()
@@ -17,7 +17,7 @@ LIFE = sorted(plant(CASES, random.Random(0)), key=lambda said: said.at)
 
 
 async def test_each_prompt_of_a_small_twin_holds_all_that_it_needs_and_nothing_forbidden() -> None:
-    twin = ProbedTwin(LIFE, BenchEmbedder())
+    twin = ProbedTwin(LIFE, remembering_embedder())
     await twin.import_life()
 
     prompts, ballot = await twin.probe_room(QUESTION)
