@@ -122,5 +122,6 @@ class TwinDependencies:
     find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
+    schedule_consolidation: Callable[[str], Awaitable[None]] = _schedule_nothing  # `TwinMemory.consolidate_next`
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace

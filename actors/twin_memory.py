@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
+from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.disclosure import build_withdrawal_events, find_restricted, fingerprint_restricted
 from actors.profile.fold import ProfileFold, Snapshot
@@ -24,11 +25,13 @@ from parley.events.twin import Confided
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
+from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
+from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
 from parley.text.style import StyleTally, describe_style
 
@@ -43,7 +46,8 @@ class TwinMemory:
     """Follows one person's journal, and is the only writer of their Mem0 and graph projections.
 
     Events take two paths. `catch_up` folds them into the profile at once. `observe` later writes them to Mem0 and
-    the graph, and until then they wait in `unprojected`. Besides, `read_messages` turns new text into entries.
+    the graph, and until then they wait in `unprojected`. Besides, `read_messages` turns new text into entries,
+    and `consolidate` links them.
 
     Methods may run concurrently. Once another instance has claimed the lease, every write raises `Fenced`.
     """
@@ -57,6 +61,8 @@ class TwinMemory:
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         self.recorder = Recorder(principal, dependencies, self.fold)
         self.retrieval = Retrieval(principal, dependencies)
+        self._consolidator = Consolidator(dependencies, self.fold)
+        self._is_consolidation_scheduled = False
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
         self._projected_to = 0  # the last journal version in Mem0 and the graph
@@ -66,6 +72,7 @@ class TwinMemory:
 
         self._read_lock = asyncio.Lock()
         self._extraction_lock = asyncio.Lock()
+        self._consolidation_lock = asyncio.Lock()
         self._withdrawal_lock = asyncio.Lock()
         self._projection_lock = asyncio.Lock()
         self._backlog_lock = asyncio.Lock()
@@ -136,12 +143,15 @@ class TwinMemory:
     async def refresh(self) -> None:
         """Catch up, and journal what follows from the new events: secrets, retractions and withdrawals from rooms.
 
-        It never waits for an LLM. Offline, it also reads the waiting messages.
+        It never waits for an LLM, but schedules a consolidation that is due. Offline, it reads the waiting messages.
         """
         await self.catch_up()
         await self._record_secrets()
         if self._dependencies.model is None:
             await self._extract_or_queue(self.fold.state.unextracted)
+        elif not self._is_consolidation_scheduled and self._consolidator.is_due():
+            await self._dependencies.schedule_consolidation(self.principal.uid)
+            self._is_consolidation_scheduled = True
         await self._retract_unposted()
         await self.withdraw_restricted()
 
@@ -295,6 +305,50 @@ class TwinMemory:
                     await self._apply_written(written)
             finally:
                 self._extraction_lock.release()
+
+    async def consolidate(self) -> bool:
+        """Have the LLM, if any, link all pending entries to those that they repeat or end, whether due or not.
+
+        Returns:
+            False if it failed to compare some of them.
+
+        Raises:
+            LlmUnavailable: What was done stays, and the rest is still pending.
+        """
+        await self.catch_up()
+        results: set[StepResult] = set()
+        async with self._consolidation_lock:
+            while self._dependencies.model and self._consolidator.list_pending():
+                results.add(await self._compare_entries(self._dependencies.model))
+        return "given_up" not in results
+
+    async def consolidate_next(self, transaction: str | None = None, *, more_to_come: bool = False) -> StepResult:
+        """Take one step of `consolidate` if that is due.
+
+        Args:
+            transaction: That of the upload which shows the cost.
+            more_to_come: An import has further text to read.
+        """
+        async with self._consolidation_lock:
+            await self.catch_up()
+            if self._dependencies.model and self._consolidator.is_due(more_to_come=more_to_come):
+                with bind_scope(transaction=transaction):
+                    return await self._compare_entries(self._dependencies.model)
+
+            self._is_consolidation_scheduled = more_to_come  # The import will ask again.
+            return "idle"
+
+    async def _compare_entries(self, model: ChatModel) -> StepResult:
+        """Consolidate the entries of one request. An erasure meanwhile ends the lease, so nothing is written."""
+        result, events = await self._consolidator.compare_next(model)
+        if events:
+            await self.commit(events, new_transaction())
+        return result
+
+    async def has_held_entries(self) -> bool:
+        """Return whether entries that an LLM has imported have yet to be consolidated."""
+        await self.catch_up()
+        return bool(self._consolidator.list_held())
 
     async def observe(self, batch: Sequence[StoredEvent]) -> int:
         """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.

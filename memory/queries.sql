@@ -741,7 +741,7 @@ WHERE upload = %(upload)s AND place = %(place)s AND state = 'failed';
 -- name: files_read
 SELECT f.upload, f.place, u.person, f.version
 FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE f.state = 'reading' AND f.version IS NOT NULL AND NOT f.shares_later AND NOT EXISTS (
+WHERE f.state = 'reading' AND f.version IS NOT NULL AND NOT f.shares_later AND NOT f.has_held_entries AND NOT EXISTS (
     SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting' AND q.sha256 = f.sha256)
 ORDER BY f.number;
 

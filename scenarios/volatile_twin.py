@@ -184,7 +184,7 @@ class VolatileTwin:
         Text that the twin has read before is not read again.
 
         Raises:
-            LlmError: Nothing was imported.
+            LlmError: Nothing was imported, or the entries are not consolidated yet. Repeat the call.
         """
         now = self.clock.now()
         earlier = await self.journal.read_all(twin_address(self.person.uid))
@@ -217,7 +217,13 @@ class VolatileTwin:
         new_events = self._mark_documents(new_events, files, texts, extraction)
         await self.append([*map(claims.blank_event, new_events), *stated, *claims.build_silencing_events()])
         await self._hide_secrets()
-        return extraction.cautions
+        return extraction.cautions | await self.consolidate()
+
+    async def consolidate(self) -> frozenset[Caution]:
+        """Have the LLM, if any, link the new entries to the others, and return any caution. Raises LlmUnavailable."""
+        is_complete = await self.twin.memory.consolidate()
+        await self.twin.memory.observe([])
+        return frozenset() if is_complete else frozenset({"not_compared"})
 
     async def _hide_secrets(self) -> None:
         """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""

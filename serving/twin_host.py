@@ -129,6 +129,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         find_decisions=adapters.decisions.find_for_chat,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
+        schedule_consolidation=lambda person: TextQueue(adapters.postgres, person).schedule(),
         schedule_values=partial(schedule_values, adapters),
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         **build_local_dependencies(adapters.settings, adapters.model, stores.embedder),

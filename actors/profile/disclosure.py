@@ -78,12 +78,14 @@ class DisclosurePolicy:
         is_guest: bool = False,
         default_mode: SpeakingMode = "show_me_first",
         releases_all: bool = False,
+        has_llm: bool = False,
         proposal: RoomQuestion | None = None,
         occasions: Fits | None = None,
     ) -> None:
         self._fold = fold
         self._sources = fold.state.sources
         self._releases_all = releases_all
+        self._held = frozenset(fold.state.consolidation.held if has_llm else ())
         self._proposal = proposal
         self._occasions = occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
@@ -204,9 +206,14 @@ class DisclosurePolicy:
         """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
 
         Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text. One that may be outdated
-        is left out.
+        is left out. So is one that an LLM has imported, until it is consolidated, unless it is a hard limit.
         """
-        heard = [entry for entry in self._standing if entry.audience == audience and entry.doubt != "age"]
+        ready = [entry for entry in self._standing if entry.value.is_hard or entry.id not in self._held]
+        return self._select_heard(ready, audience)
+
+    def _select_heard(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:
+        """Return those of the entries that are for this audience, as it gets them, with each wording once."""
+        heard = [entry for entry in standing if entry.audience == audience and entry.doubt != "age"]
         entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
         return [entry for entry in entries if newest[entry.wording] is entry]
@@ -253,8 +260,9 @@ class DisclosurePolicy:
         """Return the mode and each audience's wordings, for the person alone."""
 
         def list_wordings(audience: Audience) -> tuple[Source, ...]:
-            """List the ID and wording of each entry that has exactly this audience."""
-            return tuple(Source(id=entry.id, text=entry.wording) for entry in self.list_entries(audience))
+            """List the ID and wording of each entry that has exactly this audience, also if it is still held."""
+            entries = self._select_heard(self._standing, audience)
+            return tuple(Source(id=entry.id, text=entry.wording) for entry in entries)
 
         return DisclosureOut(
             project=self.project,

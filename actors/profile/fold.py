@@ -7,6 +7,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from actors.profile.bookings import find_event_uid
+from actors.profile.consolidation import ConsolidationState
 from actors.profile.links import LinkState
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
@@ -31,6 +32,7 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     Disclosed,
+    EntriesConsolidated,
     Explained,
     ExtractionFinished,
     Forgotten,
@@ -162,6 +164,7 @@ class FoldState(BaseModel):
     forgotten_version: int = 0  # of the latest event that forgot anything
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
+    consolidation: ConsolidationState = Field(default_factory=ConsolidationState)
     sources: SourceState = Field(default_factory=SourceState)
     links: LinkState = Field(default_factory=LinkState)
     unread: UnreadState = Field(default_factory=UnreadState)
@@ -271,6 +274,7 @@ class ProfileFold:
             self.writing.add(event_id, stored)
             self._apply(event_id, stored)
             state.value_summary.apply(event_id, event)
+            state.consolidation.apply(event_id, event)
             state.sources.apply(stored)
             self._relinked.update(state.links.apply(stored, state.statements))
             state.told.apply(stored, state.statements)
@@ -494,6 +498,10 @@ class ProfileFold:
                     state.posts[event_id] = post
                 if post in state.hidden_posts:  # hidden during its extraction
                     state.statements[event_id] = state.statements[event_id].keep_back()
+            case EntriesConsolidated(categories=categories):
+                for id, category in categories.items():
+                    if id in state.statements and state.statements[id].filed_under is None:
+                        state.statements[id] = state.statements[id].replace(filed_under=category)
             case PostHidden(post=post):
                 self._hide_post(post)
             case WordsPosted(needs_extraction=True):

@@ -12,7 +12,7 @@ from pydantic import BaseModel, Field
 from parley.events.twin import Corrected, EntriesLinked, LinkAnswered
 from parley.journal import StoredEvent
 from parley.profile.claims import Claim, identify_claim
-from parley.profile.entries import Correction, Statement
+from parley.profile.entries import Correction, ProfileEntry, Statement
 
 
 class LinkState(BaseModel):
@@ -46,6 +46,13 @@ class LinkState(BaseModel):
             case Corrected(change="group" | "mediator", ids=[id, *_]):
                 self.audience_chosen_at[id] = stored.occurred_at
         return ()
+
+    def list_disowned(self) -> list[ProfileEntry]:
+        """Return the disowned statements as entries that have never held."""
+        return [
+            ProfileEntry.model_construct(**dict(statement), id=id, superseded_at=statement.stated_at)
+            for id, statement in self.disowned.items()
+        ]
 
     def list_between(self, statements: Mapping[str, Statement]) -> list[EntriesLinked]:
         """Return the links of which both entries are among these, oldest first."""

@@ -26,11 +26,8 @@ class _Views:
     """Some entries, grouped into views. A view is named by the ID of one of its entries."""
 
     def __init__(self, entries: Sequence[ProfileEntry], links: LinkState, now: datetime | None) -> None:
-        disowned = [
-            ProfileEntry.model_construct(**dict(statement), id=id, superseded_at=statement.stated_at)
-            for id, statement in links.disowned.items()
-        ]
-        self._entries = {entry.id: entry for entry in sorted([*disowned, *entries], key=_rank)}
+        disowned = links.list_disowned()
+        self._entries = {entry.id: entry for entry in sorted([*disowned, *entries], key=rank_by_time)}
         self._claims = {id: identify_claim(entry) for id, entry in self._entries.items()}
         self._confirmed = {self._claims[entry.id] for entry in entries if entry.status == "confirmed"}
         self._disowned = links.disowned
@@ -98,7 +95,7 @@ class _Views:
         resolved: dict[str, ProfileEntry] = {}
         for view, members in self._members.items():
             opposed = [entry for rival in self._rivals[view] - {view} for entry in self._members[rival]]
-            rivals = sorted((entry for entry in opposed if entry.id not in self._disowned), key=_rank)
+            rivals = sorted((entry for entry in opposed if entry.id not in self._disowned), key=rank_by_time)
             withdrawn = [entry for entry in members if _find_withdrawal(entry)]
 
             entries = [self._oppose(self._withdraw(entry, withdrawn), rivals) for entry in members]
@@ -188,7 +185,7 @@ class _Views:
         return frozenset([self._views[entry.id], self._views[rival.id]]) in self._unrelated
 
 
-def _rank(entry: ProfileEntry) -> tuple[bool, datetime, int, str]:
+def rank_by_time(entry: ProfileEntry) -> tuple[bool, datetime, int, str]:
     """Order entries by when they were written. An undated one comes before all dated ones, unless it is confirmed."""
     position = entry.span.start if entry.span else 0
     return entry.is_dated or entry.status == "confirmed", entry.stated_at, position, entry.id
@@ -200,7 +197,7 @@ def _is_later(later: ProfileEntry, earlier: ProfileEntry) -> bool:
         return bool(
             later.span and earlier.span and later.file == earlier.file and earlier.span.start < later.span.start
         )
-    return _rank(earlier) < _rank(later)
+    return rank_by_time(earlier) < rank_by_time(later)
 
 
 def _can_end(later: Statement, earlier: Statement) -> bool:

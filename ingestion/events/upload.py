@@ -82,7 +82,13 @@ def build_preference_event(
         revision: The item that has the quote, unless the file is a continuous text.
     """
     located = widen_plain_view(statement).replace(source_file=upload.name, span=span)
-    event = PreferenceStated(statement=located, revision=revision, project=upload.project, connection=upload.connection)
+    event = PreferenceStated(
+        statement=located,
+        revision=revision,
+        project=upload.project,
+        connection=upload.connection,
+        is_held=statement.origin == "llm" and not statement.is_unread,
+    )
     key = f"preference:{place}:{shorten_key(statement.key)}" + (":ended" if statement.is_ending else "")
     if statement.wording:  # One sentence can say several things about one subject, and to different audiences.
         key += f":{hashlib.sha256(statement.wording.encode()).hexdigest()[:8]}"

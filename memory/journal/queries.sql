@@ -335,8 +335,20 @@ WHERE person = %(person)s AND state = 'failed'
 
 -- The file is ingested only once the new statements are projected too.
 -- name: extend_file
-UPDATE upload_file SET version = greatest(version, (SELECT head FROM stream WHERE address = 'twin/' || %(person)s))
+UPDATE upload_file SET version = greatest(version, (SELECT head FROM stream WHERE address = 'twin/' || %(person)s)),
+                       has_held_entries = has_held_entries OR %(has_held_entries)s
 WHERE upload = %(upload)s AND place = %(place)s AND version IS NOT NULL AND state = 'reading';
+
+-- name: files_with_held_entries
+SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
+FROM upload_file f JOIN upload u ON u.id = f.upload
+WHERE f.has_held_entries AND u.person = %(person)s ORDER BY f.number;
+
+-- The files are ingested only once their links are projected too. One that is queued again has no version.
+-- name: files_consolidated
+UPDATE upload_file f SET has_held_entries = false, version = CASE WHEN f.version IS NOT NULL THEN s.head END
+FROM upload u JOIN stream s ON s.address = 'twin/' || u.person
+WHERE f.has_held_entries AND u.id = f.upload AND u.person = %(person)s;
 
 -- name: report_llm_delay
 UPDATE upload_file f SET reason = %(reason)s FROM upload u

@@ -7,7 +7,8 @@ from typing import Literal
 from memory.jobs import NewJob, enqueue, expedite_job
 from memory.journal.uploads import FileKey
 from memory.postgres import SQL, Connection, Postgres, parse_row
-from parley.journal import StoredEvent
+from parley.events.twin import PreferenceStated
+from parley.journal import StoredEvent, select_events
 from parley.records import Value
 
 READ_TEXT_TASK = "read_text"
@@ -145,14 +146,23 @@ class TextQueue:
         ids: Collection[str],
         state: TextState | None,
         connection: Connection,
-        _: Sequence[StoredEvent],
+        written: Sequence[StoredEvent],
     ) -> None:
         """Give a file's texts a new `state`, or dequeue them for None, in the transaction that stores their entries.
 
-        The file then counts as ingested only once those entries are projected too.
+        The file then counts as ingested only once those entries are consolidated and projected too.
         """
         await mark_texts(connection, ids, state)
-        await connection.execute(SQL["extend_file"], dict(file) | {"person": self._person})
+        is_held = any(stated.is_held for stated in select_events(written, PreferenceStated))
+        await connection.execute(SQL["extend_file"], dict(file) | {"person": self._person, "has_held_entries": is_held})
+
+    async def list_unconsolidated(self) -> list[QueuedFile]:
+        """List the files whose import waits for their entries to be consolidated, oldest first."""
+        return await self._postgres.fetch_records(QueuedFile, "files_with_held_entries", person=self._person)
+
+    async def mark_consolidated(self) -> None:
+        """Let the import of those files end."""
+        await self._postgres.execute("files_consolidated", person=self._person)
 
     async def set_file_aside(self, text: QueuedText) -> None:
         """Mark as failed all texts that wait to be read from the same file as `text`. Do nothing for a message."""

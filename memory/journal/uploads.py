@@ -29,6 +29,10 @@ _CAUTIONS: dict[Caution, str] = {
         "Undo the import, and add the date of writing as its first line."
     ),
     "extractor_error": "Some passages could not be read for your profile.",
+    "not_compared": (
+        "The LLM could not compare some entries with the rest of your profile. "
+        "Your twin uses them, so check for any that are outdated or private."
+    ),
 }
 
 

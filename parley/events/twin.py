@@ -30,6 +30,7 @@ class PreferenceStated(ProjectScoped):
         post: The `WordsPosted` that state it. It is forgotten and erased with them.
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
         connection: The `kind/name` of the connection that fetched its file.
+        is_held: An LLM has imported it without seeing the profile, so it is not spoken until it is consolidated.
     """
 
     kind: Literal["preference_stated"] = "preference_stated"
@@ -40,6 +41,7 @@ class PreferenceStated(ProjectScoped):
     post: EventId | None = None
     copy_of: EventId | None = None
     connection: str | None = None
+    is_held: bool = False
 
 
 class WordsPosted(ProjectScoped):
@@ -137,7 +139,7 @@ class EntriesConsolidated(Event):
     """An LLM has compared some entries with the profile. The links that it found are in the same commit.
 
     Attributes:
-        categories: The category of each of these entries, by ID.
+        categories: The category of each of these entries, by ID. Erasing an entry takes it out, and leaves the rest.
     """
 
     kind: Literal["entries_consolidated"] = "entries_consolidated"

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache
-from typing import Literal
+from typing import Literal, get_args
 
 from parley.profile.base import BaseValue, DisclosureCategory
 from parley.profile.conditions import Conditional, TextLimit
@@ -50,6 +50,12 @@ _BY_SUBJECT: dict[str | None, EntryCategory] = {
     "time": "time",
 }
 _BY_ATTRIBUTE: dict[str | None, EntryCategory] = {"home": "home", "job": "work"}
+
+
+def parse_category(word: str | None) -> EntryCategory | None:
+    """Return the category that an LLM has named, or None if there is no such category."""
+    categories = {category: category for category in get_args(EntryCategory)}
+    return categories.get((word or "").strip().lower())
 
 
 def categorise_by_type(value: BaseValue) -> EntryCategory:

@@ -11,7 +11,7 @@ from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.scope import Scope
 from parley.records import Value
 
-Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_error"]
+Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared"]
 """Why a text was read more narrowly than its author may expect. They are told."""
 
 

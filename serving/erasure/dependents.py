@@ -10,6 +10,7 @@ from parley.events.twin import (
     Corrected,
     Disclosed,
     DisclosureWithdrawn,
+    EntriesConsolidated,
     Forgotten,
     PreferenceStated,
     Retracted,
@@ -111,6 +112,9 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
             ids = [id for id in event.ids if id not in erased]
             statements = {id: statement for id, statement in event.statements.items() if id in ids}
             return event.replace(ids=ids, statements=statements) if ids else None
+        case EntriesConsolidated():
+            categories = {id: category for id, category in event.categories.items() if id not in erased}
+            return event.replace(categories=categories) if categories else None
         case Disclosed(record=record):  # Its IDs stay, because the other entries must still find the room.
             stale = {id for id in map(get_event_id, record.named) if id in erased or id in rewrite.replaced}
             said = [source for source in record.said if get_event_id(source.id) not in stale]

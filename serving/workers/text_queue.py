@@ -1,5 +1,7 @@
 """The job that drains a person's queue, one batch per step: their messages first, then their files, newest first.
 
+With an LLM, other steps consolidate their entries: now and then during an import, and at its end.
+
 A batch that fails is halved until the texts at fault are found. Those become a dead letter, and count as unread.
 
 A file's text comes from the journal, so what was forgotten or erased meanwhile is not sent. Its statements are
@@ -298,24 +300,60 @@ class QueueReader:
         return bool(batch)
 
     async def read_files(self, twin: TwinHandle | None = None) -> bool:
-        """Extract entries from the next batch of imported text. Return whether there was one.
+        """Consolidate entries if that is due, or else read a batch of imported text. Return whether it did either.
 
-        An LLM needs the `twin`, for its current entries. Once no text is left, the files that wait to be shared are
-        queued again.
+        An LLM needs the `twin`. Once no text is left, the files that wait to be shared are queued again.
         """
         if self._model:
             await self._wait_for_further_files()
             batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)
         else:
+            await self._queue.mark_consolidated()
             await self._queue.move("again", "offline")
             batch = await self._queue.list_file_texts(_OFFLINE_BATCH_CHARS, _OFFLINE_BATCH_CHARS)
         if not batch:
             await self._queue.requeue_files_to_share()
+        if twin and await self._consolidate(twin, batch):
+            return True
+        if not batch:
             return False
 
         files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
         await self._read_batch(batch, partial(files.read, twin), files.set_aside)
         return True
+
+    async def _consolidate(self, twin: TwinHandle, next_batch: Batch) -> bool:
+        """Have the twin take a step of consolidation, and return whether one was due.
+
+        The newest upload that waits for it shows the cost and any caution. It does not wait for second readings.
+        """
+        files = await self._queue.list_unconsolidated()
+        if files and not await twin.call(TwinMemory.has_held_entries):
+            await self._queue.mark_consolidated()
+            files = []
+
+        more_to_come = any(text.state == "waiting" or not files for text in next_batch)
+        transaction = files[-1].transaction_id if files else None
+        step = twin.call(TwinMemory.consolidate_next, transaction, more_to_come=more_to_come)
+        result = await self._report_outage(step)
+        if result == "idle":
+            if files and not more_to_come:  # Their entries have just been forgotten, or the LLM removed.
+                await self._queue.mark_consolidated()
+            return False
+
+        if result == "given_up" and files:
+            await self._adapters.documents.report_cautions(files[-1], frozenset({"not_compared"}))
+        await self._queue.report_delay(None)
+        await self._queue.schedule()
+        return True
+
+    async def _report_outage[R](self, work: Awaitable[R]) -> R:
+        """Await work. If it raises `LlmUnavailable`, also show on the unfinished files why they wait."""
+        try:
+            return await work
+        except LlmUnavailable as error:
+            await self._queue.report_delay(f"Waiting for the LLM. {error} The file can already be searched.")
+            raise
 
     async def _wait_for_further_files(self) -> None:
         """Wait a few seconds for files that are still being parsed, unless a batch is full.
@@ -369,9 +407,8 @@ class QueueReader:
         """Await a reading. Return None on success, or the reason why it failed for good. An outage is raised."""
         try:
             with bind_scope(twin=self._person):
-                await reading
-        except LlmUnavailable as error:
-            await self._queue.report_delay(f"Waiting for the LLM. {error} The file can already be searched.")
+                await self._report_outage(reading)
+        except LlmUnavailable:
             raise
         except LlmError as error:
             return str(error)

@@ -31,6 +31,9 @@ class ScriptedExtraction:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         assert schema is not None
+        if schema.__name__ == "Consolidation":
+            return "{}"
+
         self.prompts.append(messages[-1].content)
         if isinstance(answer := next(self._answers, ()), Exception):
             raise answer

@@ -8,6 +8,8 @@ from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
+from actors.consolidation.job import CONSOLIDATE
+from actors.consolidation.lines import list_lines
 from actors.matching.job import MATCH
 from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
@@ -47,6 +49,7 @@ _SAID = "I love sushi, because it is fresh."
 _RULE = "The hall does not allow raw fish."
 _ANSWERS = {
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
+    "Consolidation": {"ends": [{"earlier": 1, "later": 2}]},
     "ContextOutput": {
         "context": [
             {"source": 1, "type": "requirement", "quote": _RULE, "issues": [1], "violated": ["Sushi"], "met": ["Pizza"]}
@@ -89,6 +92,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
     remark = OwnWords(Evidence(id="1", source="chat", quote=_SAID, whose="own"))
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
+        CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
         ANSWER_INQUIRY: ("Ana", "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", _SAID, frozenset())]),
         SUMMARISE: ([TurnSentence(id="1", at=now, text=_SAID)], "Ana"),

@@ -24,7 +24,7 @@ from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.project import PassageShared
-from parley.events.twin import Forgotten, WordsPosted
+from parley.events.twin import EntriesConsolidated, Forgotten, WordsPosted
 from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage, NewMemory
@@ -43,7 +43,7 @@ from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
-from tests.integration.imports import build_file, receive
+from tests.integration.imports import build_file, events, receive
 from tests.integration.rereading import JAZZ, SUSHI, Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -64,8 +64,14 @@ class FlakyModel(ScriptedExtraction):
 
     error: Exception | None = None
     trigger = ""
+    consolidation: Exception | str = "{}"
 
-    async def complete(self, messages: Sequence[ChatMessage], **_: Any) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        if schema and schema.__name__ == "Consolidation":
+            if isinstance(self.consolidation, Exception):
+                raise self.consolidation
+            return self.consolidation
+
         self.prompts.append(prompt := messages[-1].content)
         if self.error and re.search(f"<text [^<]*{self.trigger}", prompt):
             raise self.error
@@ -289,6 +295,43 @@ async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer)
     assert await moved.list_subjects() == ["bebop", "raw fish"]
     assert len(moved.model.prompts) == 1
     assert JAZZ not in moved.model.prompts[0]
+
+
+async def test_an_import_lasts_until_its_entries_are_consolidated(ana: Writer) -> None:
+    file = await ana.upload("note", SUSHI, JAZZ)
+    ana.model.consolidation = LlmUnavailable("It is down.")
+    with pytest.raises(LlmUnavailable):
+        await ana.drain()
+    await ana.harness.project_everything()
+    await ana.harness.projector().step()
+    assert await ana.twin.memory.has_waiting_text()
+    assert "It is down." in str((await ana.get_status(file)).reason)
+
+    ana.model.consolidation = '{"ends": [{"earlier": 1, "later": 2}]}'
+    await ana.drain()
+    assert (await ana.get_status(file)).state == "ingested"
+    assert [entry.quote for entry in (await ana.twin.memory.profile()).current] == [JAZZ]
+
+
+async def test_an_import_that_cannot_be_consolidated_ends_with_a_warning(ana: Writer) -> None:
+    file = await ana.upload("note", SUSHI, JAZZ)
+    ana.model.consolidation = LlmRefusal("No.")
+    await ana.drain()
+
+    status = await ana.get_status(file)
+    assert status.state == "ingested"
+    assert "could not compare" in " ".join(status.list_warnings())
+
+
+async def test_erasing_a_file_takes_only_its_own_entries_out_of_a_consolidation(ana: Writer) -> None:
+    await ana.upload("note", SUSHI)
+    erased = await ana.upload("export", JAZZ)
+    await ana.drain()
+    await ana.undo(erased)
+
+    [kept] = (await ana.twin.memory.profile()).current
+    [consolidated] = await events(ana.harness, ana.uid, EntriesConsolidated)
+    assert list(consolidated.event.categories) == [kept.id]
 
 
 async def test_small_files_share_a_request(ana: Writer) -> None:

@@ -1,0 +1,173 @@
+"""When entries are consolidated, what the LLM is shown, and what becomes of its answer."""
+
+import json
+from collections.abc import AsyncIterator, Callable, Sequence
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from actors.consolidation.consolidator import MANY_ENTRIES, MAX_REQUEST_CHARS
+from actors.profile.disclosure import DisclosurePolicy
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.events.twin import EntriesLinked, PreferenceStated
+from parley.identity import new_transaction
+from parley.journal import NewEvent, select_events
+from parley.ports import ChatMessage
+from parley.profile.entries import Statement
+from parley.profile.extraction import Author
+from parley.profile.tastes import Preference
+from scenarios.volatile_import import parse_upload
+from scenarios.volatile_twin import PROJECT, VolatileTwin
+from tests.fakes.echo import extract
+from tests.graph_fixtures import WordsEmbedder
+from tests.unit.actors.world import ManualClock
+
+NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
+DIARY = "I love karting.\n\nI am allergic to celery."
+
+
+class Model:
+    """Extracts plain sentences, and consolidates as `answer` says. It keeps the `requests` to consolidate."""
+
+    def __init__(self) -> None:
+        self.answer: Callable[[str], object] = lambda _: {}
+        self.requests: list[str] = []
+        self.extractions: list[str] = []
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        request = messages[-1].content
+        if schema.__name__ == "ExtractionResponse":
+            self.extractions.append(request)
+            return json.dumps(extract(request))
+
+        self.requests.append(request)
+        answer = self.answer(request)
+        if isinstance(answer, Exception):
+            raise answer
+        return json.dumps(answer)
+
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        raise AssertionError("nothing streams")
+
+
+class Ana(VolatileTwin):
+    def __init__(self) -> None:
+        self.llm = Model()
+        self.time = ManualClock(NOW)
+        super().__init__(Author(uid="ana", name="Ana"), WordsEmbedder(), self.time, self.llm)
+        self.memory = self.twin.memory
+
+    async def like(self, *subjects: str, is_held: bool = False, **fields: Any) -> list[str]:
+        events = []
+        for subject in subjects:
+            at = self.tick()
+            value = Preference(subject=subject, score=1)
+            statement = Statement(value=value, quote=subject, origin="llm", stated_at=at, valid_from=at, **fields)
+            stated = PreferenceStated(statement=statement, is_held=is_held)
+            events.append(NewEvent(stream="twin/ana", key=new_transaction(), occurred_at=at, event=stated))
+        await self.append(events)
+        return [str(new.id) for new in events]
+
+    async def upload(self, text: str) -> frozenset[str]:
+        return await self.import_files([parse_upload(self.person, "diary.md", text.encode(), NOW)])
+
+    async def load_policy(self) -> DisclosurePolicy:
+        return await self.twin.editor.load_policy(PROJECT.id)
+
+    async def list_links(self) -> list[EntriesLinked]:
+        return select_events(await self.journal.read_all("twin/ana"), EntriesLinked)
+
+
+@pytest.fixture
+async def ana() -> Ana:
+    return await Ana().activate()
+
+
+def list_hobbies(count: int, first: int = 0) -> list[str]:
+    return [f"hobby{number} with its club{number} and its gear{number}" for number in range(first, first + count)]
+
+
+async def test_wrong_numbers_and_categories_do_not_cost_the_rest(ana: Ana) -> None:
+    karting, _, walks = await ana.like("karting", "chess", "quiet walks")
+    pairs = [{"earlier": earlier, "later": later} for earlier, later in [(1, 9), (0, 2), (2, 2), (3, 2), (1, 3)]]
+    filed = [{"category": "Travel", "lines": [1, 9]}, {"category": "games", "lines": [2]}]
+    ana.llm.answer = lambda _: {"ends": [*pairs, {"later": 2}], "categories": filed}
+
+    await ana.consolidate()
+    await ana.consolidate()
+
+    assert await ana.list_links() == [EntriesLinked(earlier=karting, later=walks, relation="ends")]
+    assert [entry.category for entry in ana.memory.fold.profile.entries] == ["travel", "leisure", "leisure"]
+    assert len(ana.llm.requests) == 1
+
+
+async def test_credentials_are_not_shown_and_a_single_line_needs_no_request(ana: Ana) -> None:
+    await ana.like("karting", "my password is hunter2!x")
+    await ana.consolidate()
+    assert not ana.llm.requests
+
+
+async def test_a_days_entries_cost_one_small_request_with_their_neighbours(ana: Ana) -> None:
+    await ana.like("indoor karting races", *list_hobbies(400))
+    await ana.consolidate()
+    await ana.like("no more karting races", "tea")
+    assert await ana.memory.consolidate_next() == "idle"
+
+    ana.time.advance(timedelta(days=1))
+    assert await ana.memory.consolidate_next() == "compared"
+    assert await ana.memory.consolidate_next() == "idle"
+    assert "indoor karting" in ana.llm.requests[-1]
+    assert len(ana.llm.requests[-1].splitlines()) < 100
+
+
+async def test_a_large_profile_is_read_in_parts_that_reach_across_categories(ana: Ana) -> None:
+    await ana.like("indoor karting races", *list_hobbies(700), filed_under="leisure")
+    await ana.like(*list_hobbies(700, 700), "no more karting races", filed_under="work")
+    await ana.consolidate()
+
+    assert max(map(len, ana.llm.requests)) <= MAX_REQUEST_CHARS
+    assert sum(request.count(". *") for request in ana.llm.requests) == 1402
+    assert any(request.count("karting") == 2 for request in ana.llm.requests)
+
+
+async def test_a_running_import_is_consolidated_whenever_it_has_doubled_the_profile(ana: Ana) -> None:
+    results = []
+    for batch in range(4):
+        await ana.like(*list_hobbies(MANY_ENTRIES // 2, batch * 1000), is_held=True)
+        results.append(await ana.memory.consolidate_next(more_to_come=True))
+    assert results == ["idle", "compared", "idle", "compared"]
+
+
+async def test_imported_entries_vote_at_once_and_are_spoken_once_consolidated(ana: Ana) -> None:
+    await ana.like("chess", audience="group", wording="I like chess.")
+    ana.llm.answer = lambda _: LlmUnavailable("down")
+    with pytest.raises(LlmUnavailable):
+        await ana.upload(DIARY)
+
+    policy = await ana.load_policy()
+    offline = DisclosurePolicy(ana.memory.fold, PROJECT.id, releases_all=True)
+    assert len(policy.profile.current) == 3
+    assert [entry.wording for entry in policy.list_sayable()] == ["I like chess."]
+    assert [entry.wording for entry in policy.list_entries("mediator")] == ["I am allergic to celery."]
+    assert len(offline.list_entries("group")) == 2
+
+    ana.llm.answer = lambda _: {}
+    await ana.upload(DIARY)
+    assert len((await ana.load_policy()).list_sayable()) == 2
+
+
+async def test_a_request_that_is_too_large_is_halved(ana: Ana) -> None:
+    await ana.like(*list_hobbies(200))
+    ana.llm.answer = lambda request: LlmTooLarge("too long") if len(request) > 6000 else {}
+
+    assert not await ana.consolidate()
+    assert sum(request.count(". *") for request in ana.llm.requests if len(request) <= 6000) == 200
+
+
+async def test_a_lasting_failure_is_reported_and_does_not_mute_the_twin(ana: Ana) -> None:
+    await ana.like(*list_hobbies(100))
+    ana.llm.answer = lambda _: LlmRefusal("no")
+
+    assert await ana.upload(DIARY) == {"not_compared"}
+    assert [entry.wording for entry in (await ana.load_policy()).list_sayable()] == ["I love karting."]
