@@ -6,6 +6,8 @@ exactly like one that does not know.
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
 from typing import NamedTuple, Self
 
 from pydantic import Field
@@ -13,12 +15,15 @@ from pydantic import Field
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
+from actors.selection import SHORTLIST, EntrySelector
+from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
+from parley.profile.lines import sort_by_date
 from parley.profile.values import ProfileValue
 from parley.profile.wording import is_worded_plainly
 from parley.profile.work import Capacity, Skill
@@ -28,10 +33,12 @@ from parley.schedule import Period
 from parley.text.words import measure_overlap
 
 MAX_WANTS = 40
+"""The most tastes and opinions in a brief, and the most skills beside them."""
+
 _MAX_OFFLINE_QUOTES = 3
 _MIN_COSINE = 0.35
 _MIN_OVERLAP = 0.5
-_MAX_INQUIRY_CHARS = 12_000
+_MAX_POST_CHARS = 12_000
 
 
 class BriefEntry(Value):
@@ -54,7 +61,7 @@ class MemberBrief(Value):
     hours_in_period: float | None = Field(default=None, description="What `hours` and `needs` leave of the period.")
     wants: tuple[BriefEntry, ...] = Field(default=(), description="Tastes and opinions, the most relevant first.")
     posts: tuple[Source, ...] = Field(default=(), description="What they wrote to the project.")
-    left_out: int = Field(default=0, description="How many disclosed wants and posts were less relevant.")
+    left_out: int = Field(default=0, description="How many disclosed entries and posts were less relevant.")
     available: bool = Field(default=True, description="False if their twin could not be reached.")
 
     def list_sources(self) -> list[Source]:
@@ -70,54 +77,10 @@ class MemberBrief(Value):
         return self.replace(wants=wants, posts=posts, left_out=self.left_out + removed)
 
 
-async def write_brief(
-    policy: DisclosurePolicy, topic: str, period: Period | None, similarity: SimilarityService
-) -> MemberBrief:
-    """Build a member's brief for a planner: their posts and what the group may hear, by kind, closest to `topic` first.
-
-    With a `period`, it also gives the hours that they can work in it. Raises RetrievalError.
-    """
-    profile = policy.profile
-    entries = {entry.id: entry for entry in policy.list_sayable()}
-
-    parts: dict[str, list[BriefEntry]] = defaultdict(list)
-    posts: list[Source] = []
-    for source in await _rank_sources(policy, topic, similarity):
-        entry = entries.get(source.id)
-        if entry is None:
-            posts.append(source)
-        else:
-            parts[_choose_part(entry.value)].append(_present_entry(entry))
-
-    disclosed = Profile(
-        person=profile.person, name=profile.name, timezone=profile.timezone, entries=tuple(entries.values())
-    )
-    return MemberBrief(
-        person=profile.person,
-        name=profile.name,
-        mode=policy.mode,
-        needs=tuple(parts["needs"]),
-        skills=tuple(parts["skills"]),
-        hours=tuple(parts["hours"]),
-        hours_in_period=_add_up_hours(disclosed, period) if period else None,
-        wants=tuple(parts["wants"][:MAX_WANTS]),
-        posts=tuple(posts),
-        left_out=len(parts["wants"][MAX_WANTS:]),
-    )
-
-
 def _present_entry(entry: ProfileEntry) -> BriefEntry:
     """Convert an entry for a brief: its wording, and its typed value only if that reveals no more."""
     value = entry.value if is_worded_plainly(entry) or isinstance(entry.value, Capacity) else None
     return BriefEntry(id=entry.id, words=entry.wording, value=value)
-
-
-async def _rank_sources(policy: DisclosurePolicy, topic: str, similarity: SimilarityService) -> dict[Source, float]:
-    """Map the person's posts and the wordings that the group may hear to their cosine with the topic, highest first."""
-    wordings = [Source(id=entry.id, text=entry.wording) for entry in policy.list_sayable()]
-    sources = list({source.text: source for source in (*policy.posts, *wordings)}.values())
-    [cosines] = await similarity.compare([topic], [source.text for source in sources])
-    return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}
 
 
 def _add_up_hours(profile: Profile, period: Period) -> float | None:
@@ -161,24 +124,96 @@ class _Reply(NamedTuple):
     text: str = ""
 
 
-async def answer_inquiry(
-    policy: DisclosurePolicy, question: str, similarity: SimilarityService, model: ChatModel | None
-) -> tuple[TwinAnswer, list[Source]]:
-    """Answer a planner's question from the person's posts and what the group may hear. Without a `model`, only quote.
+@dataclass(frozen=True)
+class Briefer:
+    """Informs a planner about one member of a project. Its methods raise RetrievalError.
 
-    Return the answer, and all sources that may have shaped it. Raises RetrievalError and LlmError.
+    Attributes:
+        model: None in offline mode.
     """
-    profile = policy.profile
-    ranked = await _rank_sources(policy, question, similarity)
-    read = take_fitting(ranked, lambda source: len(source.text), _MAX_INQUIRY_CHARS)
 
-    if model:
-        reply = await ANSWER_INQUIRY.run(model, profile.name, question, read)
-    else:
-        reply = _quote_closest(question, ranked)
+    policy: DisclosurePolicy
+    selector: EntrySelector
+    similarity: SimilarityService
+    model: ChatModel | None = None
 
-    answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
-    return answer, read if reply.text else list(reply.citations)
+    async def write_brief(self, topic: str, period: Period | None = None) -> MemberBrief:
+        """Build the member's brief: their posts and what the group may hear, by kind, closest to `topic` first.
+
+        With a `period`, it also gives the hours that they can work in it.
+        """
+        profile = self.policy.profile
+        sayable = self.policy.list_sayable()
+        searches = [topic, *await self.selector.write_searches(topic)] if sayable else [topic]
+
+        limits = [entry for entry in sayable if _choose_part(entry.value) in ("needs", "hours")]
+        others = [entry for entry in sayable if _choose_part(entry.value) in ("wants", "skills")]
+        bearing = await self._shortlist(await self.selector.select(others, searches), topic, searches)
+
+        parts: dict[str, list[BriefEntry]] = defaultdict(list)
+        for entry in (*limits, *bearing):
+            parts[_choose_part(entry.value)].append(_present_entry(entry))
+        wants = parts["wants"][:MAX_WANTS]
+        skills = parts["skills"][:MAX_WANTS]
+
+        disclosed = Profile(person=profile.person, name=profile.name, timezone=profile.timezone, entries=tuple(sayable))
+        return MemberBrief(
+            person=profile.person,
+            name=profile.name,
+            mode=self.policy.mode,
+            needs=tuple(parts["needs"]),
+            skills=tuple(skills),
+            hours=tuple(parts["hours"]),
+            hours_in_period=_add_up_hours(disclosed, period) if period else None,
+            wants=tuple(wants),
+            posts=tuple(await self._sort_by_words(self._list_posts([*limits, *bearing]), [topic])),
+            left_out=len(others) - len(wants) - len(skills),
+        )
+
+    async def answer_inquiry(self, question: str) -> tuple[TwinAnswer, list[Source]]:
+        """Answer a question from the person's posts and what the group may hear. Without an LLM, only quote.
+
+        Return the answer, and all sources that may have shaped it. Raises LlmError too.
+        """
+        profile = self.policy.profile
+        sayable = self.policy.list_sayable()
+        written = await self.selector.write_searches(question) if sayable else ()
+        entries = sort_by_date(await self.selector.select(sayable, [question, *written]))
+
+        posts = take_fitting(self._list_posts(entries), lambda post: len(post.text), _MAX_POST_CHARS)
+        read = [*(Source(id=entry.id, text=entry.wording) for entry in entries), *posts]
+        if self.model:
+            reply = await ANSWER_INQUIRY.run(self.model, profile.name, question, read)
+        else:
+            reply = _quote_closest(question, await self._sort_by_words(read, [question]))
+
+        answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
+        return answer, read if reply.text else list(reply.citations)
+
+    def _list_posts(self, entries: Sequence[ProfileEntry]) -> list[Source]:
+        """Return the person's posts, each text once, except those that only repeat the wording of one of `entries`."""
+        wordings = {entry.wording for entry in entries}
+        return list({post.text: post for post in self.policy.posts if post.text not in wordings}.values())
+
+    async def _shortlist(
+        self, entries: Sequence[ProfileEntry], topic: str, searches: Sequence[str]
+    ) -> list[ProfileEntry]:
+        """Return entries with the most relevant first. If they are too many, the LLM keeps those on the topic."""
+        if self.model and len(entries) > MAX_WANTS:
+            with suppress(LlmError):
+                return await SHORTLIST.run(self.model, {"question": topic}, entries)
+
+        by_source = {Source(id=entry.id, text=entry.wording): entry for entry in sort_by_date(entries)}
+        return [by_source[source] for source in await self._sort_by_words(list(by_source), searches)]
+
+    async def _sort_by_words(self, sources: Sequence[Source], searches: Sequence[str]) -> dict[Source, float]:
+        """Map sources to their best cosine with a search, highest first.
+
+        The asker sees this order. So it goes by the words that they may read, while Mem0 ranks by raw text.
+        """
+        similarities = await self.similarity.compare([source.text for source in sources], searches)
+        cosines = similarities.max(axis=1)
+        return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}
 
 
 async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: Sequence[Source]) -> _Reply:

@@ -1,7 +1,7 @@
 """What a twin says in a room: a position, a confidential note and a reply.
 
 Other people read these words. So a prompt here holds nothing of the person but the wordings of their `group` entries
-and their own posts, and code alone selects the note. Without an LLM, a position consists of those wordings.
+and their own posts, and the note is a choice among wordings. Without an LLM, a position consists of those wordings.
 """
 
 import logging
@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
-from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
-from parley.errors import LlmError, RetrievalError
+from actors.selection import SHORTLIST, EntrySelector, join_searches, select_entries
+from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
@@ -24,6 +24,7 @@ from parley.options import REFUSED_BELOW, Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.estimates import Estimate
+from parley.profile.lines import add_date, sort_by_date
 from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Preference
 from parley.records import Value
@@ -35,14 +36,13 @@ from parley.text.words import collect_stems, measure_overlap
 
 log = logging.getLogger(__name__)
 
-MAX_SOURCES = 30
 MAX_NOTE_ENTRIES = 15
-_MAX_UNRELEASED = 10  # further entries of a note
-_MAX_SOURCE_CHARS = 8_000  # of a prompt
+"""The most hard limits in a note, and the most wishes beside them."""
+
+_PLAN_QUOTE_TOKENS = 1_000  # One prompt reads the quotes of all members.
+_MAX_POST_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
-_SHARED_WORD_WEIGHT = 0.1  # added to a cosine
-_MIN_CLOSENESS = 0.15  # of an unreleased entry that bears on a question
 
 
 class Speech(Value):
@@ -52,9 +52,9 @@ class Speech(Value):
     used: tuple[int, ...] = ()
 
 
-async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entries: Sequence[str]) -> Speech:
+async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
     """Have the LLM write a position or a reply from numbered entries. The text is empty if it has nothing to say."""
-    numbered = dict(enumerate(entries, 1))
+    numbered = {number: source.text for number, source in enumerate(sources, 1)}
 
     def read(speech: Speech) -> Speech:
         """Return the LLM's speech. Raises ValueError if it is too long, or cites no entry or an unknown one."""
@@ -83,14 +83,13 @@ class Speaker:
 
     Attributes:
         model: None in offline mode.
-        similarity: Ranks the entries of a large profile. Without it, shared words do.
         log_sources: Gets the IDs of entries and posts before anything is written from them.
     """
 
     policy: DisclosurePolicy
     proposal: RoomQuestion
+    selector: EntrySelector
     model: ChatModel | None = None
-    similarity: SimilarityService | None = None
     log_sources: Callable[[Collection[str]], Awaitable[None]] = _log_nothing
 
     async def write_position(self) -> Opening:
@@ -103,20 +102,18 @@ class Speaker:
         if opening.mode == "only_vote" or self.proposal.is_secret:
             return opening
 
-        opening = opening.replace(note=await self._select_note())
+        searches = await self.selector.list_searches(self.proposal)
         if self.model is None:
-            return await self._compile_position(opening)
+            return await self._compile_position(opening.replace(note=await self._select_note(searches)))
 
-        sources = await self._select_sources()
+        sources = await self._select_sources(searches)
+        opening = opening.replace(note=await self._select_note(searches))
         await self.log_sources([source.id for source in (*sources, *opening.note)])
         if not sources:
             return opening
 
-        zone = load_zone(self.proposal.timezone)
-        options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
-        data = self._build_prompt_data(options=options)
         try:
-            speech = await WRITE_POSITION.run(self.model, POSITION_PROMPT, data, self._add_dates(sources))
+            speech = await WRITE_POSITION.run(self.model, POSITION_PROMPT, self._describe_question(), sources)
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
         return opening.replace(position=self._convert_speech("position", speech, sources))
@@ -135,14 +132,15 @@ class Speaker:
 
         person = self.policy.profile.person
         raised = [message.text for message in self.proposal.messages if message.person != person]
-        sources = await self._select_sources(raised)
+        searches = await self.selector.list_searches(self.proposal)
+        sources = await self._select_sources([*searches, *join_searches(raised)])
         if not (sources and raised):
             return None
         await self.log_sources([source.id for source in sources])
 
         data = self._build_prompt_data(debate=self.proposal.list_heard())
         try:
-            speech = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, self._add_dates(sources))
+            speech = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, sources)
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
@@ -156,7 +154,9 @@ class Speaker:
         if not (self.proposal.plan and self._speaks_freely):
             return []
         named = [entry for entry in self._entries if self.model or entry.id in cited or self._names_topic(entry)]
-        quotes = await self._select_relevant(list(map(_word_entry, named)), MAX_SOURCES, first=cited)
+        ranking = await self.selector.rank(await self.selector.list_searches(self.proposal))
+        selected = select_entries(named, [*sorted(cited), *ranking], _PLAN_QUOTE_TOKENS)
+        quotes = [_word_entry(entry) for entry in sort_by_date(selected)]
         await self.log_sources([quote.id for quote in quotes])
         return quotes
 
@@ -198,75 +198,57 @@ class Speaker:
         """The labels of all that the room's issues offer to choose from."""
         return [subject.original.label for issue in self.proposal.issues for subject in issue.list_subjects()]
 
-    async def _select_sources(self, raised: Sequence[str] = ()) -> list[Source]:
-        """Choose the entries and posts to speak from, by their relevance to the question and to what was `raised`."""
-        return await self._select_relevant([*map(_word_entry, self._entries), *self.policy.posts], MAX_SOURCES, raised)
+    async def _select_sources(self, searches: Sequence[str]) -> list[Source]:
+        """Choose what to speak from: entries as dated lines, oldest first, and then posts."""
+        selected = await self.selector.select(self._entries, searches)
+        timezone = self.policy.profile.timezone
+        lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
+        return lines + _fit(self.policy.posts, _MAX_POST_CHARS)
 
-    async def _select_note(self) -> list[Source]:
-        """Choose the wordings that only the mediator is told, hard limits first.
+    async def _select_note(self, searches: Sequence[str]) -> list[Source]:
+        """Choose the wordings that only the mediator is told: hard limits, and then wishes.
 
-        Code cannot tell what a confidential wish bears on. Only a choice without food or an outing surely needs no
-        diet. Unreleased entries come last, and only if they bear on the question.
+        A few confidential entries all go in, except for diets in a choice without food or an outing. If there are more,
+        or some only lack a release, those go in that bear on the question.
         """
         may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
-        confidential: list[ProfileEntry] = []
-        unreleased: list[ProfileEntry] = []
-        for entry in self.policy.list_entries("mediator"):
-            if self.policy.awaits_release(entry) and not entry.value.is_hard:
-                unreleased.append(entry)
-            elif may_have_food or entry.value.disclosure != "food":
-                confidential.append(entry)
+        confidential = self.policy.list_entries("mediator")
+        entries = [entry for entry in confidential if may_have_food or entry.value.disclosure != "food"]
 
-        limits = {entry.id for entry in confidential if entry.value.is_hard}
-        note = await self._select_relevant(list(map(_word_entry, confidential)), MAX_NOTE_ENTRIES, first=limits)
-        note.sort(key=lambda source: source.id not in limits)
+        if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
+            entries = await self._keep_bearing(await self.selector.select(entries, searches))
 
-        bearing = await self._select_bearing(unreleased)
-        return note + await self._select_relevant(list(map(_word_entry, bearing)), _MAX_UNRELEASED)
+        limits = [_word_entry(entry) for entry in entries if entry.value.is_hard]
+        wishes = [_word_entry(entry) for entry in entries if not entry.value.is_hard]
+        return limits[:MAX_NOTE_ENTRIES] + wishes[:MAX_NOTE_ENTRIES]
 
-    async def _select_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-        """Keep the entries that bear on the question: by their meaning or, offline, as a position would use them."""
-        if not entries:
-            return []
-        if self.model:
-            closeness = await self._measure_closeness([entry.wording for entry in entries])
-            used = {entry.id for entry in entries if closeness[entry.wording] >= _MIN_CLOSENESS}
-        else:
-            _, liked = self._propose_likes(entries)
-            used = set(liked)
-            for _, _, estimate in self._rate_listed(entries):
-                used.update(estimate.evidence)
-        return [entry for entry in entries if entry.id in used or self._names_topic(entry)]
+    def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry is no hard limit, and would be for the group if its source were released."""
+        return self.policy.awaits_release(entry) and not entry.value.is_hard
 
-    async def _select_relevant(
-        self, sources: Sequence[Source], limit: int, raised: Sequence[str] = (), first: Collection[str] = ()
-    ) -> list[Source]:
-        """Return up to `limit` sources that fit into a prompt, in their given order.
+    async def _keep_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep the entries that bear on the question, as the LLM judges. Allergies and access needs always stay.
 
-        Those whose IDs are in `first` are preferred, then those closest to the question, an option or what was
-        `raised`.
+        Code cannot tell what a confidential wish bears on. So without the LLM, only unreleased entries go: those that a
+        position would not use.
         """
-        texts = [source.text for source in sources]
-        if len(texts) <= limit and sum(map(len, texts)) <= _MAX_SOURCE_CHARS:
-            return _fit(sources, _MAX_SOURCE_CHARS)
+        if self.model:
+            with suppress(LlmError):
+                bearing = await SHORTLIST.run(self.model, self._describe_question(), entries)
+                return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
 
-        closeness = await self._measure_closeness(texts, raised)
-        ranked = sorted(sources, key=lambda source: (source.id in first, closeness[source.text]))
-        ranked.reverse()  # Of equals, the later one comes first.
-        kept = set(_fit(ranked, _MAX_SOURCE_CHARS)[:limit])
-        return [source for source in sources if source in kept]
+        unreleased = list(filter(self._is_unreleased_wish, entries))
+        _, used = self._propose_likes(unreleased)
+        for _, _, estimate in self._rate_listed(unreleased):
+            used += estimate.evidence
+        unrelated = {entry.id for entry in unreleased if not (entry.id in used or self._names_topic(entry))}
+        return [entry for entry in entries if entry.id not in unrelated]
 
-    async def _measure_closeness(self, texts: Sequence[str], raised: Sequence[str] = ()) -> dict[str, float]:
-        """Map each text to its best cosine with the question, an option or what was `raised`, plus shared words."""
-        topics = [self.proposal.question, *self._labels, *raised]
-        stems = collect_stems(" ".join(topics))
-        closeness = {text: _SHARED_WORD_WEIGHT * len(stems & collect_stems(text)) for text in texts}
-        if self.similarity:
-            with suppress(RetrievalError):
-                similarities = await self.similarity.compare(list(closeness), topics)
-                for text, cosines in zip(closeness, similarities, strict=True):
-                    closeness[text] += float(cosines.max())
-        return closeness
+    def _describe_question(self) -> dict[str, object]:
+        """Return a prompt's data with the listed options."""
+        zone = load_zone(self.proposal.timezone)
+        options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
+        return self._build_prompt_data(options=options)
 
     def _build_prompt_data(self, **more: object) -> dict[str, object]:
         """Return a prompt's day, project, question, person and `more`, without the empty fields."""
@@ -279,16 +261,6 @@ class Speaker:
             "person": proposal.get_name(self.policy.profile.person),
         }
         return {name: value for name, value in data.items() if value}
-
-    def _add_dates(self, sources: Sequence[Source]) -> list[str]:
-        """Return the sources' texts, each after the day on which it was stated, if that is known.
-
-        The day of an upload is no date: it would make an old view the latest.
-        """
-        zone = load_zone(self.policy.profile.timezone)
-        dated = [entry for entry in self._entries if entry.is_dated]
-        dates = {entry.id: f"{entry.stated_at.astimezone(zone):%Y-%m-%d}: " for entry in dated}
-        return [dates.get(source.id, "") + source.text for source in sources]
 
     @cached_property
     def _request(self) -> MatchRequest:

@@ -4,9 +4,10 @@ import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from functools import partial
 from typing import Self
 
-from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
+from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
 from actors.dependencies import Principal, TwinDependencies
@@ -76,7 +77,8 @@ class Twin:
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
 
         load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
-        self._evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
+        selector = self.memory.selector if dependencies.model else None  # Code reads all entries.
+        self._evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, selector, uses_choices=True)
         self._adviser = Adviser(self._evaluator, dependencies.model)
         self._conflicts = ConflictChecker(self._evaluator)
         self._similarity = SimilarityService(dependencies.embedder)
@@ -158,7 +160,7 @@ class Twin:
         sent = message.event
         projects = [project for project in projects if project == sent.project] or projects
         policies = [await self.editor.load_policy(project) for project in projects]
-        sayable = await select_sayable(policies, sent.content, self._similarity)
+        sayable = await select_sayable(policies, sent.content, self.memory.selector)
         answer, changes = await self._chat.answer(message, replace(search, sayable=sayable))
 
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
@@ -210,28 +212,28 @@ class Twin:
         With a `period`, the brief also gives the hours that they can work in it. It is for the person `asker`, or for
         the `program` with this planner ID.
         """
-        policy = await self._load_briefing_policy(project, topic)
-        brief = await write_brief(policy, topic, period, self._similarity)
+        briefer = await self._load_briefer(project, topic)
+        brief = await briefer.write_brief(topic, period)
         if said := brief.list_sources():
             await self._log_briefing(project, said, asker, program=program)
         return brief
 
     async def answer_inquiry(self, project: str, question: str, asker: str | None, program: str = "") -> TwinAnswer:
         """Answer from what the person discloses, after journaling it. `asker` is None for a `program`."""
-        policy = await self._load_briefing_policy(project, question)
-        answer, read = await answer_inquiry(policy, question, self._similarity, self._dependencies.model)
+        briefer = await self._load_briefer(project, question)
+        answer, read = await briefer.answer_inquiry(question)
         ids = [source.id for source in read]
         await self._log_briefing(
             project, answer.citations, asker, program=program, question=question, answer=answer.text, read=ids
         )
         return answer
 
-    async def _load_briefing_policy(self, project: str, topic: str) -> DisclosurePolicy:
-        """Read the waiting messages, then return what the twin may say in a project, with its posts on a topic."""
+    async def _load_briefer(self, project: str, topic: str) -> Briefer:
+        """Read the waiting messages, then prepare to inform a project, with the person's posts on a topic."""
         await self.memory.read_ahead_of_queue()
         policy = await self.editor.load_policy(project)
         policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
-        return policy
+        return Briefer(policy, self.memory.selector, self._similarity, self._dependencies.model)
 
     async def _log_briefing(
         self,
@@ -397,9 +399,8 @@ class Twin:
 
     def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room. It journals its sources before it uses them."""
-        model = self._dependencies.model
-        similarity = self._similarity if model else None
-        return Speaker(policy, proposal, model, similarity, lambda ids: self._log_sources(policy, proposal, ids))
+        log_sources = partial(self._log_sources, policy, proposal)
+        return Speaker(policy, proposal, self.memory.selector, self._dependencies.model, log_sources)
 
     async def _log_sources(self, policy: DisclosurePolicy, proposal: RoomQuestion, ids: Collection[str]) -> None:
         """Journal that the twin is about to speak in a room from the entries and posts with these IDs.

@@ -257,7 +257,7 @@ class TwinChat:
         """
         wide = self._dependencies.model is not None
         search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=wide)
-        found = await self._retrieval.gather(search)
+        found = await self._retrieve(search, ())
         request = build_request(search, found, fold, self._dependencies.clock.now())
 
         reply = await self._dependencies.answerer.answer(request, discard_text)
@@ -302,6 +302,8 @@ class TwinChat:
         """Search the stores, and add those of the latest `fresh` memories that the sender may see."""
         found = await self._retrieval.gather(search)
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
+        if self._dependencies.model:  # Code reads all entries.
+            found.nearest = await self._memory.selector.rank([search.text])
         return found
 
     def _build_toolbox(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:

@@ -19,6 +19,7 @@ from actors.profile.memories import (
 )
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections, write_projections
+from actors.selection import EntrySelector
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided
@@ -63,6 +64,7 @@ class TwinMemory:
         self.retrieval = Retrieval(principal, dependencies)
         self._consolidator = Consolidator(dependencies, self.fold)
         self._is_consolidation_scheduled = False
+        self.selector = EntrySelector(self.fold, dependencies.memory_store, dependencies.model, self._list_unprojected)
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
         self._projected_to = 0  # the last journal version in Mem0 and the graph
@@ -173,6 +175,10 @@ class TwinMemory:
         """Fold events into the profile, and keep those that the projections lack in `unprojected`."""
         self.fold.read(events)
         self.unprojected += [stored for stored in events if stored.version > self._projected_to]
+
+    def _list_unprojected(self) -> list[str]:
+        """Return the journal IDs of the events that Mem0 and the graph have yet to get, oldest first."""
+        return [str(stored.id) for stored in self.unprojected]
 
     async def _record_secrets(self) -> None:
         """Append a `Confided` event for each request for secrecy that has none yet."""
@@ -408,6 +414,8 @@ class TwinMemory:
         except RetrievalError as error:
             raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
         await self.retrieval.update_index(memories, retracted_ids)
+        if retracted_ids or any(memory.source == "preference" for memory in memories):
+            self.selector.clear_cache()
 
         reached = events[-1].version
         await self._dependencies.leases.advance(self.fence, self._projected_to, reached)

@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
-from actors.profile.citations import cite_decision, cite_entries, describe_entry
+from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.prompts import MAX_NEW_VALUES, VALUE_SUMMARY_PROMPT
@@ -18,6 +18,7 @@ from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
+from parley.profile.lines import describe_entry
 from parley.profile.matching import Passage
 from parley.profile.tastes import Leaning
 from parley.profile.value_summary import MAX_VALUE_CHARS, MAX_VALUES, ValueStatement

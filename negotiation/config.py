@@ -164,6 +164,7 @@ def _build_question(
         admits_guests=request.admits_guests,
         is_new_matter=request.is_new_matter,
         rules=_merge_rules(parsed.rules, request.rules),
+        searches=parsed.searches,
     )
 
     if request.topics is None:

@@ -3,7 +3,7 @@
 A withdrawal hides what it names, and all that an LLM wrote from the room's words after that. No words are traced.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -23,6 +23,7 @@ from parley.journal import StoredEvent
 from parley.options import Candidate, Option
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import DraftRecord, Message, Opening, RedLine, Source, SpeakingMode, Withdrawal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CountRetried, GuestsAdmitted, NoteCorrected, PassRequested, Submission
 
 MAX_PASSES = 3
@@ -168,18 +169,24 @@ class Debate:
         versions = [written.content for written in (*self.messages, *self.unsent) if message in written.ids]
         return {id for version in versions for id in version.used or version.sources}
 
-    def select_for_ballot(self, person: str, messages: Iterable[Message]) -> list[Message]:
-        """Return the messages that a person's twin reads for its ballot: as a rule, all but the replies.
+    def prepare_ballot(self, person: str, proposal: RoomQuestion) -> RoomQuestion:
+        """Return the question for a twin's ballot, with the messages that it reads and the entries that it has cited.
 
-        An offer may answer a veto, so a twin that has cast one for a dealbreaker also reads those replies of others
-        that propose no candidates.
+        As a rule, it reads all messages but the replies. An offer may answer a veto, so a twin that has cast one for a
+        dealbreaker also reads those replies of others that propose no candidates.
         """
         reads_replies = person in self._vetoers
-        return [
+        messages = [
             message
-            for message in messages
+            for message in proposal.messages
             if message.kind != "reply" or (reads_replies and message.person != person and not message.proposed)
         ]
+
+        cited: list[str] = []
+        if opening := self.openings.get(person):
+            cited += opening.position.used if opening.position else ()
+            cited += (source.id for source in opening.note)
+        return proposal.replace(messages=messages, cited=cited)
 
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""

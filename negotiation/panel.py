@@ -442,7 +442,7 @@ class Panel:
 
         `lines` are those of the mediator's draft, for the twin to check.
         """
-        asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
+        asked = self._debate.prepare_ballot(person, proposal)
         ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
         return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
 
@@ -486,7 +486,7 @@ class Panel:
         for person in people:
             own = submissions.get_own(person).values()
             changes = sum(isinstance(submission, ProfileChanged | Joined) for submission in own)
-            read = self._debate.select_for_ballot(person, proposal.messages)
+            read = self._debate.prepare_ballot(person, proposal).messages
             replies = [message.id for message in read if message.kind == "reply"]
             bases[person] = derive_id("ballot", shared, changes, replies, person in proposal.optional).hex
         return bases

@@ -28,6 +28,17 @@ def take_fitting[Item](items: Iterable[Item], measure: Callable[[Item], int], ma
     return taken
 
 
+def take_within[Item](items: Iterable[Item], measure: Callable[[Item], int], max_size: float) -> list[Item]:
+    """Return items from the start until the next would exceed `max_size`. The rest is not measured."""
+    taken = []
+    for item in items:
+        max_size -= measure(item)
+        if max_size < 0:
+            break
+        taken.append(item)
+    return taken
+
+
 def batch_by_size[Item](
     items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
 ) -> Iterator[list[Item]]:

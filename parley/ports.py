@@ -172,11 +172,14 @@ class MemoryStore(Protocol):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+    async def search(
+        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
+    ) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine as `score`.
 
         Args:
             questions: If false, those with `is_question` take no place among them.
+            source: Search only the memories with this source, such as "preference".
         """
 
     async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:

@@ -60,15 +60,18 @@ class VolatileMemoryStore:
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+    async def search(
+        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
+    ) -> list[Memory]:
         """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`.
 
-        If `questions` is false, memories that are questions are left out.
+        If `questions` is false, memories that are questions are left out. With a `source`, so are those of any other.
         """
         if person not in self._rows:
             self._rows[person] = plan_rows(person, list(self._memories[person].values()))
         single, windows = self._rows[person]
         rows = [row for row in (*single, *windows) if questions or not row.is_question]
+        rows = [row for row in rows if source in (None, row.source)]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
 
         async with self._embedding_lock:

@@ -51,7 +51,7 @@ class VolatileWorkspace:
 
         parser = build_parser(self.model)
         parsed = await parser.parse_options(tool.question, labels, request.asked_at, self.twin.principal.timezone)
-        return add_parsed_options(request, parsed.issues[0])
+        return add_parsed_options(request, parsed.issues[0]).replace(searches=parsed.searches)
 
     async def _refuse(self, *_: object, **__: object) -> NoReturn:
         """Raise `NoWorkspace`, in place of all that needs a server."""

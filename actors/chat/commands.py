@@ -30,7 +30,6 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.citations import (
     cite_entries,
     contains_words,
-    describe_entry,
     is_source,
     may_answer_for_owner,
 )
@@ -48,6 +47,7 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
+from parley.profile.lines import describe_entry
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable

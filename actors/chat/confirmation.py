@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult, join_results
 from actors.dependencies import TwinDependencies
-from actors.profile.citations import cite_entries, describe_entry
+from actors.profile.citations import cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import stands_in
@@ -19,6 +19,7 @@ from parley.chat import Answer, PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
+from parley.profile.lines import describe_entry
 from parley.profile.time import Availability
 from parley.schedule import Interval, expand
 

@@ -8,11 +8,11 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
-from actors.profile.citations import describe_entry
 from parley.chat import AnswerKind, PageLink, PickList
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.lines import describe_entry
 from parley.records import Evidence, Value
 from parley.text.quotation import name_or_default
 from parley.text.style import StyleTally
@@ -64,6 +64,7 @@ class AnswerRequest:
         passages: Retrieved texts, best first.
         decisions: Standing decisions of the sender's projects, best first.
         entry_ranks: The retrieval rank of profile entries and appointments by ID, from 0.
+        nearest: The IDs of the entries nearest to the message, best first, by which an LLM's are selected.
         history: The session's last messages, oldest first.
         style: How the person writes.
         command_text: The only text that may give a command: what the owner typed, without pasted text.
@@ -81,6 +82,7 @@ class AnswerRequest:
     passages: Sequence[ChatPassage] = ()
     decisions: Sequence[FoundDecision] = ()
     entry_ranks: Mapping[str, int] = field(default_factory=dict[str, int])
+    nearest: Sequence[str] = ()
     history: Sequence[ChatMessage] = ()
     style: StyleTally = field(default_factory=StyleTally)
     command_text: str = ""

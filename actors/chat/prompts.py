@@ -9,10 +9,11 @@ a question, read a follow-up in the light of the conversation, and give days wit
 Cite each item that you use by its id in square brackets, like [1] or [2, 5].
 
 How to read the evidence, most of which is irrelevant to the message:
-- "entry" is an entry of your profile, "calendar" is from your calendar, and "text" is what somebody wrote. \
+- "entry" is from your profile, after its date, "calendar" is from your calendar, and "text" is what somebody wrote. \
 "result" is what your tools have just found.
 - "date" is when it was written; "yesterday" in a text counts from there. Where items disagree, the newer one holds, \
-except that a "confirmed" entry holds until it is removed. What is "superseded" is no longer true.
+except that a "confirmed" entry holds until it is removed. What is "superseded" is no longer true, \
+and "now" says what is.
 - What is for one project, occasion or period ("holds only as") holds only there and then, in place of the usual entry \
 on the same thing, whichever is newer. Always name that restriction, and say if something is "perhaps outdated".
 - "by" is the author. Only what is by "you" is yours, and not what you quote there. Never say another person's words \

@@ -19,13 +19,16 @@ from actors.chat.prompts import (
     UNDO_NOTE,
 )
 from actors.chat.workspace import ToolResult
-from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value, describe_entry
-from actors.profile.validity import is_outdated, list_stand_ins
+from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
+from actors.profile.validity import is_outdated
 from actors.profile.voice import build_style_prompt
+from actors.selection import select_entries
+from parley.iterables import interleave, take_within
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
 from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
+from parley.profile.lines import MAX_DETAILED, add_date, describe_entry
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
 from parley.text.quotation import name_or_default
@@ -36,10 +39,11 @@ _ID_TOKENS = 4
 # The largest share of the budget that each kind of evidence may take. Passages get the rest.
 _RESULT_SHARE = 0.5
 _DECISION_SHARE = 0.25
-_ENTRY_SHARE = 0.4
+_ENTRY_SHARE = 0.65
 _VALUE_SHARE = 0.15
 _CALENDAR_SHARE = 0.2
 
+_MAX_PASSAGE_TOKENS = 8_000
 _MAX_QUOTE_CHARS = 300
 _MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
@@ -68,15 +72,16 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
         results.append(_present_result(ToolResult("More results did not fit here.")))
     max_tokens -= sum(item.tokens for item in results)
 
-    entries = (_present_entry(entry, request) for entry in _rank_entries(request))
-    items = _take_within(entries, max_tokens * _ENTRY_SHARE)
+    items = _take_within(_present_profile(request), max_tokens * _ENTRY_SHARE)
+    items.sort(key=lambda item: (_read_time(item), item.evidence.id))
     values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
 
-    passages = (_present_passage(passage, request) for passage in request.passages)
-    fitting = _take_within(passages, max_tokens - sum(item.tokens for item in items))
+    texts = [passage for passage in request.passages if passage.evidence.source != "preference"]
+    space = min(_MAX_PASSAGE_TOKENS, max_tokens - sum(item.tokens for item in items))
+    fitting = _take_within((_present_passage(text, request) for text in texts), space)
     return items + sorted(fitting, key=_reading_order) + results
 
 
@@ -133,35 +138,27 @@ def encode_line(fields: Mapping[str, object]) -> str:
 
 def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceItem]:
     """Take items from the start until the next one would exceed a budget of tokens."""
-    taken: list[EvidenceItem] = []
-    for item in items:
-        tokens -= item.tokens
-        if tokens < 0:
-            break
-        taken.append(item)
-    return taken
+    return take_within(items, lambda item: item.tokens, tokens)
 
 
-def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
-    """Yield the entries for a prompt: health limits, retrieved entries, other limits, then the newest.
+def _present_profile(request: AnswerRequest) -> list[EvidenceItem]:
+    """Return the selected entries, best first, taking turns with retrieved choices and the wordings for a guest.
 
-    An outdated entry is included only if it was retrieved.
+    An outdated entry is among them only if the search for texts found it, and then follows what ended it.
     """
     profile = request.profile
-    ranks = request.entry_ranks
+    found: list[ProfileEntry] = []
+    for id in request.entry_ranks:
+        if entry := profile.by_id.get(id):
+            found += (profile.find_latest(entry), entry)
 
-    def rank(entry: ProfileEntry) -> tuple[bool, float, bool]:
-        """Return a sort key: current allergies, diets and access needs, then retrieval rank, then hard limits."""
-        is_vital = entry.superseded_at is None and entry.value.type in ("allergy", "diet", "access_need")
-        return not is_vital, ranks.get(entry.id, float("inf")), not entry.value.is_hard
+    outdated = [entry for entry in found if is_outdated(entry, profile)]
+    ranking = [*(entry.id for entry in found), *request.nearest]
+    selected = select_entries([*outdated, *profile.current], ranking)
 
-    outdated = [entry for entry in profile.entries if entry.id in ranks and is_outdated(entry, profile)]
-    listed: set[str] = set()
-    for entry in sorted([*reversed(profile.current), *outdated], key=rank):
-        for shown in (*list_stand_ins(entry, profile), entry):  # No entry is shown without its exceptions.
-            if shown.id not in listed:
-                listed.add(shown.id)
-                yield shown
+    entries = [_present_entry(entry, request, is_detailed=rank < MAX_DETAILED) for rank, entry in enumerate(selected)]
+    worded = [passage for passage in request.passages if passage.evidence.source == "preference"]
+    return interleave([entries, [_present_passage(passage, request) for passage in worded]])
 
 
 def _present_result(result: ToolResult) -> EvidenceItem:
@@ -177,19 +174,23 @@ def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
         yield EvidenceItem(cited.evidence[0], {"decision": cited.text}, cited)
 
 
-def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:
-    """Convert a profile entry to an item of the prompt, with its quote, date and status."""
+def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: bool) -> EvidenceItem:
+    """Convert a profile entry to an item of the prompt: its dated line, its status and, if `is_detailed`, its quote."""
     fields = {
-        "entry": request.describe(entry)[:_MAX_TEXT_CHARS],
-        "quote": entry.origin != "form" and entry.quote[:_MAX_QUOTE_CHARS],
+        "entry": _write_dated(entry, request),
+        "quote": is_detailed and entry.origin != "form" and entry.quote[:_MAX_QUOTE_CHARS],
         "reason": entry.reason,
-        "date": entry.dated_by != "upload" and f"{entry.stated_at.astimezone(request.zone):%a %Y-%m-%d}",
         "confirmed": entry.status == "confirmed",
         "superseded": entry.superseded_at is not None and not entry.is_ending,
         "private": entry.private,
         "switched off in group decisions": request.is_owner and entry.unused,
     }
     return EvidenceItem(cite_entries([entry])[0], fields)
+
+
+def _write_dated(entry: ProfileEntry, request: AnswerRequest) -> str:
+    """Describe an entry after the day on which it was stated."""
+    return add_date(request.describe(entry)[:_MAX_TEXT_CHARS], entry, request.profile.timezone)
 
 
 def _present_value(statement: ValueStatement) -> EvidenceItem:
@@ -246,6 +247,7 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
     """Convert a retrieved text to an item of the prompt, with its author, its date and what no longer holds of it."""
     evidence = passage.evidence
     speaker = name_or_default(evidence.speaker or "", "unnamed")
+    successors = [request.profile.find_latest(entry) for entry in passage.superseded if entry.ended_by]
     authors = {
         "own": "you",
         "record": "nobody: a record",
@@ -259,8 +261,9 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
         "thread": passage.thread not in (evidence.source_file or "") and passage.thread,
         "text": evidence.quote,
         "superseded": [describe_entry(entry, request.profile) for entry in passage.superseded],
+        "now": [_write_dated(entry, request) for entry in successors if entry.is_ending or not entry.superseded_at],
         "holds only as": [request.describe(entry) for entry in passage.narrow],
-        "private": passage.private,
+        "private": passage.private or any(entry.private for entry in successors),
     }
     return EvidenceItem(evidence, fields)
 
@@ -268,5 +271,10 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
 def _reading_order(item: EvidenceItem) -> tuple[str, float, int]:
     """Return the key that sorts passages by file, then time, then position in the file."""
     evidence = item.evidence
-    written = evidence.valid_from.timestamp() if evidence.valid_from else 0
-    return evidence.source_file or "", written, evidence.span.start if evidence.span else 0
+    return evidence.source_file or "", _read_time(item), evidence.span.start if evidence.span else 0
+
+
+def _read_time(item: EvidenceItem) -> float:
+    """Return when an item was written, as a Unix time, or 0 if that is unknown."""
+    written = item.evidence.valid_from
+    return written.timestamp() if written else 0

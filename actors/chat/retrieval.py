@@ -81,6 +81,7 @@ class Retrieved:
     Attributes:
         turns: The sender's earlier messages in this session and their answers, oldest first.
         evidence: Memories, then shared texts, each best first.
+        nearest: The IDs of the profile entries nearest to the message, best first.
         facts: Graph facts.
         decisions: Standing decisions, best first.
         missing: The sources that were unavailable.
@@ -91,6 +92,7 @@ class Retrieved:
 
     turns: list[StoredEvent[ChatTurn]] = field(default_factory=list[StoredEvent[ChatTurn]])
     evidence: list[Evidence] = field(default_factory=list[Evidence])
+    nearest: Sequence[str] = ()
     facts: list[Fact] = field(default_factory=list[Fact])
     decisions: list[FoundDecision] = field(default_factory=list[FoundDecision])
     missing: list[str] = field(default_factory=list[str])

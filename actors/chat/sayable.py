@@ -1,17 +1,13 @@
 """What a twin may tell a member who asks it: the same wordings as in a brief, and nothing of where they come from."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from typing import NamedTuple
 
-from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
-from parley.errors import RetrievalError
+from actors.selection import EntrySelector
 from parley.profile.entries import ProfileEntry
 from parley.profile.wording import is_worded_plainly
 from parley.records import Evidence
-
-_MAX_WORDINGS = 30
 
 
 class Sayable(NamedTuple):
@@ -26,22 +22,18 @@ class Sayable(NamedTuple):
     passages: Sequence[Evidence] = ()
 
 
-async def select_sayable(policies: Sequence[DisclosurePolicy], question: str, similarity: SimilarityService) -> Sayable:
-    """Choose what any of these projects may hear, closest to a question first. Without the embedder, the newest."""
+async def select_sayable(policies: Sequence[DisclosurePolicy], question: str, selector: EntrySelector) -> Sayable:
+    """Choose what any of these projects may hear on a question."""
     by_wording = {entry.wording: entry for policy in policies for entry in policy.list_sayable()}
-    wordings = list(reversed(by_wording))
-    with suppress(RetrievalError):
-        [cosines] = await similarity.compare([question], wordings)
-        wordings = [wordings[index] for index in (-cosines).argsort(kind="stable")]
+    selected = await selector.select(list(by_wording.values()), [question])
 
     entries: list[ProfileEntry] = []
     passages: list[Evidence] = []
-    for wording in wordings[:_MAX_WORDINGS]:
-        entry = by_wording[wording]
+    for entry in selected:
         if is_worded_plainly(entry) and not (entry.is_narrow or entry.begins_later):
             entries.append(_strip_origin(entry))
         else:
-            passages.append(Evidence(id=entry.id, source="preference", quote=wording, whose="own"))
+            passages.append(Evidence(id=entry.id, source="preference", quote=entry.wording, whose="own"))
     return Sayable(entries, passages)
 
 

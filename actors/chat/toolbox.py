@@ -23,12 +23,13 @@ from actors.chat.workspace import (
 )
 from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import cite_appointment, cite_entries, describe_entry
+from actors.profile.citations import cite_appointment, cite_entries
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
 from parley.iterables import interleave
 from parley.ports import Tool
 from parley.profile.description import format_day
+from parley.profile.lines import describe_entry
 from parley.records import Evidence
 from parley.rooms.ballots import Rating
 from parley.schedule import span_days
@@ -74,6 +75,7 @@ class Toolbox:
             passages=list({passage.evidence.id: passage for passage in passages}.values()),
             decisions=list({match.decision.id: match for match in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
+            nearest=interleave([found.nearest, request.nearest]),
         )
 
     async def answer(self, tool: Tool, request: AnswerRequest) -> Answer:

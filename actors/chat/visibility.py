@@ -49,6 +49,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         passages=[*wordings, *view.build_passages(found)],
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
+        nearest=found.nearest,
         history=view.build_history(found.turns),
         style=fold.writing.count_style(),
     )

@@ -2,26 +2,26 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
+from math import ceil
 from typing import NamedTuple
 
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.ports import ChatMessage
-from parley.profile.claims import list_outdated, restore_reasons
+from parley.profile.claims import list_outdated
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
+from parley.profile.lines import MAX_DETAILED, sort_by_date, write_line
+from parley.profile.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage, SelectedEvidence
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
 from parley.profile.wording import word_statement
 from parley.records import Evidence
 from parley.schedule import load_zone
 from parley.text.credentials import has_credentials
-from parley.text.words import collect_stems
 
-# The budget of each part of a prompt. Hard limits are never left out.
-ENTRY_CHARS = 10_000
+# The budget of each part of a prompt, beside the entries that `actors.selection` has chosen.
 PASSAGE_CHARS = 12_000
 CHOICE_CHARS = 8_000
 CALENDAR_CHARS = 3_000
@@ -52,31 +52,29 @@ class PromptEvidence(NamedTuple):
     is_summary: bool = False
 
 
-def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share: float = 1) -> list[PromptEvidence]:
-    """Return all that is known about the person or, beyond a budget, what is closest to the question and options.
+def present_evidence(request: MatchRequest, options: Sequence[MatchOption], share: float = 1) -> list[PromptEvidence]:
+    """Return the selected entries, oldest first after the hard limits, and then all other evidence about the person.
 
     Args:
-        share: Scales the budgets for entries, passages and choices.
+        share: How much of the entries, passages and choices to keep, for a model with a small context.
     """
     profile = request.profile
+    selected = request.selected or SelectedEvidence(entries=profile.current, choices=tuple(profile.precedents))
+    soft = [entry for entry in selected.entries if not entry.value.is_hard]
+    soft = soft[: ceil(share * len(soft))]
+    detailed = [*profile.limits, *soft[:MAX_DETAILED]]
+
     scale = share * (PLAN_EVIDENCE_SCALE if request.plan_title else 1)
-    lines = request.check.lines if request.check else ()
-    descriptions = [f"{option.issue} {option.candidate.description}" for option in options]
-    topic = " ".join([request.question, *lines, *descriptions])
-
-    current = restore_reasons(profile).current
-    hard = [_present_entry(entry, request) for entry in current if entry.value.is_hard]
-    soft = [_present_entry(entry, request) for entry in current if not entry.value.is_hard]
-    retrieved = "\n".join(passage.evidence.quote for passage in request.passages)
-    entries = [*hard, *_take_closest(soft, topic, ENTRY_CHARS * scale, retrieved)]
-
-    passages = _take_within(_present_passages(request, entries), PASSAGE_CHARS * scale)
-    choices = [_present_choice(id, choice, request.timezone) for id, choice in profile.precedents.items()]
+    passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * scale)
+    details = {entry.id: _list_details(entry, profile.timezone, passages) for entry in detailed}
     return [
-        *(_drop_repeated_words(entry, passages) for entry in entries),
+        *(
+            _present_entry(entry, details.get(entry.id, {}), request)
+            for entry in (*profile.limits, *sort_by_date(soft))
+        ),
         *_present_value_summary(profile),
         *passages,
-        *_take_closest(choices, topic, CHOICE_CHARS * share),
+        *_present_choices(request, selected.choices, CHOICE_CHARS * share),
         *_take_within(_present_calendar(request, options), CALENDAR_CHARS),
         *_select_comments(request),
     ]
@@ -149,36 +147,28 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
     return compose_prompt(prompt, {"today": today, **data})
 
 
-def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:
-    """Convert a profile entry to evidence for a prompt, with its strength, words, reason and dates."""
-    timezone = request.profile.timezone
+def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
+    """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
+    kind = "constraint" if entry.value.is_hard else "entry"
+    fields: dict[str, object] = {kind: write_line(entry, request.profile), **details}
+    if request.check and entry.audience != "group":
+        fields["private"] = True
+    return PromptEvidence(() if isinstance(entry.value, Availability) else (entry.id,), fields, entry)
+
+
+def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptEvidence]) -> dict[str, object]:
+    """Return an entry's strength and the person's own words, unless its line or one of the passages has those."""
     value = entry.value
-    description = entry.scope.qualify(entry.value.describe(timezone))
-    fields: dict[str, object] = {"constraint" if value.is_hard else "entry": description}
+    details: dict[str, object] = {}
     if isinstance(value, Preference | Opinion):
-        fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
+        details["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
 
     has_own_wording = entry.origin == "form" and entry.wording not in ("", word_statement(entry, timezone))
     words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
-    if has_own_wording or entry.quote != description:
-        fields["words"] = words
-    if entry.reason and entry.reason not in words:
-        fields["because"] = entry.reason[:MAX_QUOTE_CHARS]
-
-    if request.check and entry.audience != "group":
-        fields["private"] = True
-    fields["from"] = _format_day(entry.known_start, timezone) if entry.known_start else "unknown"
-    if entry.valid_until:
-        fields["until"] = _format_day(entry.valid_until, timezone)
-    return PromptEvidence(() if isinstance(value, Availability) else (entry.id,), fields, entry)
-
-
-def _drop_repeated_words(entry: PromptEvidence, passages: Sequence[PromptEvidence]) -> PromptEvidence:
-    """Return an entry without its quoted words if one of the passages shows them already."""
-    words = entry.fields.get("words")
-    if not (words and any(str(words) in str(passage.fields["passage"]) for passage in passages)):
-        return entry
-    return entry._replace(fields={name: value for name, value in entry.fields.items() if name != "words"})
+    shown = [entry.scope.qualify(value.describe(timezone)), *(str(passage.fields["passage"]) for passage in passages)]
+    if not any(words in text for text in shown):
+        details["words"] = words
+    return details
 
 
 def _present_message(message: Evidence, timezone: str) -> dict[str, object]:
@@ -197,11 +187,12 @@ def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
             yield PromptEvidence(ids, {"summary_of_values": statement.text}, is_summary=True)
 
 
-def _present_passages(request: MatchRequest, entries: Sequence[PromptEvidence]) -> Iterator[PromptEvidence]:
+def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) -> Iterator[PromptEvidence]:
     """Yield the retrieved passages as evidence, except those that say no more than the quote of one of `entries`."""
     profile = request.profile
-    outdated = {entry.quote for entry in list_outdated(profile)} - {entry.quote for entry in profile.current}
-    quoted = {source.entry.quote[:MAX_QUOTE_CHARS] for source in entries if source.entry}
+    outdated = {entry.quote for entry in list_outdated(profile) if not entry.is_ending}
+    outdated -= {entry.quote for entry in profile.current}
+    quoted = {entry.quote[:MAX_QUOTE_CHARS] for entry in entries}
 
     for passage in request.passages:
         evidence = passage.evidence
@@ -225,6 +216,14 @@ def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
         for comment in reversed(request.comments)
     ]
     return _take_within(comments, PASSAGE_CHARS)[::-1]
+
+
+def _present_choices(request: MatchRequest, best_first: Sequence[str], budget: float) -> list[PromptEvidence]:
+    """Return as evidence those of the choices with these IDs that fit a `budget` of characters, oldest first."""
+    precedents = request.profile.precedents
+    fitting = _take_within((_present_choice(id, precedents[id], request.timezone) for id in best_first), budget)
+    by_id = {choice.ids[0]: choice for choice in fitting}
+    return [by_id[id] for id in precedents if id in by_id]
 
 
 def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEvidence:
@@ -257,25 +256,6 @@ def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> 
             end = _format_time(busy.end, request.timezone)
             title = "" if has_credentials(busy.title) else busy.title[:MAX_QUOTE_CHARS]
             yield PromptEvidence((), {"appointment": title, "start": start, "end": end})
-
-
-def _take_closest(
-    sources: Sequence[PromptEvidence], topic: str, budget: float, retrieved: str = ""
-) -> list[PromptEvidence]:
-    """Return the sources that fit a budget of characters, in their given order.
-
-    Those that share words with `topic` or are quoted in `retrieved` are preferred, and then the newest.
-    """
-    wanted = collect_stems(topic)
-
-    def measure_closeness(source: PromptEvidence) -> int:
-        """Count the stems that a source shares with the topic, plus one for an entry whose quote was retrieved."""
-        was_retrieved = source.entry is not None and source.entry.quote in retrieved
-        return len(wanted & collect_stems(" ".join(map(str, source.fields.values())))) + was_retrieved
-
-    closest_first = sorted(sources, key=measure_closeness)[::-1]
-    taken = {id(source) for source in _take_within(closest_first, budget)}
-    return [source for source in sources if id(source) in taken]
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:

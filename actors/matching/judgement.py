@@ -15,9 +15,9 @@ from actors.matching.context import (
     PromptEvidence,
     build_messages,
     number_items,
+    present_evidence,
     present_option,
     present_request,
-    select_evidence,
 )
 from actors.matching.prompts import (
     CHECK_PROMPT,
@@ -147,7 +147,7 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Scree
     `share` scales the prompt's budgets for evidence and debate.
     """
     options = [screened.option for screened in batch]
-    evidence = number_items(await run_scoring(select_evidence, request, options, share))
+    evidence = number_items(await run_scoring(present_evidence, request, options, share))
     citable = [source for source in evidence.values() if source.ids]
     knows_attitude = any(not (source.entry and source.entry.value.is_hard) for source in citable)
     if not (request.check or any(knows_attitude or screened.limits for screened in batch)):

@@ -22,7 +22,7 @@ You predict how one `person` would rate each option as the answer to a `question
 hard constraints. Read all the numbered `evidence` first, and form a picture of what they value and why. Only their \
 own attitude counts, not yours or that of people they mention. Their own words outrank an entry or a summary, \
 later evidence outranks earlier, what they `said_in_this_room` is the latest of all, an entry that is \
-for an occasion or holds `until` a day outranks a lasting one there and then and counts nowhere else, \
+for an occasion or holds until a day outranks a lasting one there and then and counts nowhere else, \
 and an entry's `strength` runs from 0 (indifferent) to 1 (loves or hates). Go by \
 meaning: shared words are neither agreement nor conflict.
 

@@ -1,13 +1,11 @@
 """Turn parts of a profile into citable evidence, and name the authors of evidence."""
 
 from collections.abc import Iterable
-from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import OwnChoice
-from parley.profile.description import format_day
-from parley.profile.entries import Profile, ProfileEntry, Statement
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.sources import CONVERSATION
 from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
@@ -80,19 +78,6 @@ def cite_calendar(calendar: CalendarSpan, zone: ZoneInfo) -> Evidence:
         source_file=calendar.source_file,
         valid_from=calendar.start,
     )
-
-
-def describe_entry(entry: ProfileEntry, profile: Profile) -> str:
-    """Describe an entry's value, scope and validity dates, with the time zone and titles of its `profile`."""
-    text = entry.describe(profile.timezone, profile.titles).rstrip(".")
-    zone = ZoneInfo(profile.timezone)
-    if entry.is_ending:
-        return f"{text} (no longer)"
-    if entry.begins_later:
-        text += f", from {format_day(entry.valid_from.astimezone(zone))}"
-    if entry.valid_until:
-        text += f", until {format_day((entry.valid_until - timedelta(seconds=1)).astimezone(zone))}"
-    return text
 
 
 def introduce_author(evidence: Evidence) -> str:

@@ -125,7 +125,10 @@ def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
 
 
 def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated) -> NewMemory:
-    """Build the memory of an extracted statement, with its scope, its source and its privacy."""
+    """Build the memory of an extracted statement, with its scope, its source and its privacy.
+
+    What an LLM has read is embedded with its description, since the quote may be "Me too", or in another language.
+    """
     statement = event.statement
     span = event.statement.span
     edge = statement.value.to_edge()
@@ -141,7 +144,14 @@ def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated
     if span:
         extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
     text = statement.scope.qualify(statement.quote)
-    return NewMemory(**_describe_origin(stored, "preference"), text=text, whose="own", domain=edge.kind, extra=extra)
+    return NewMemory(
+        **_describe_origin(stored, "preference"),
+        text=text,
+        embedded_text=f"{statement.value.describe()}. {text}" if statement.origin == "llm" else None,
+        whose="own",
+        domain=edge.kind,
+        extra=extra,
+    )
 
 
 def _project_message(stored: StoredEvent, message: MessageSent) -> Iterator[NewMemory]:

@@ -2,8 +2,9 @@
 
 from textwrap import shorten
 
-from actors.profile.citations import cite_entries, cite_unread, describe_entry
+from actors.profile.citations import cite_entries, cite_unread
 from parley.profile.entries import Profile
+from parley.profile.lines import describe_entry
 from parley.profile.unread import UnreadSentence
 from parley.rooms.outcomes import Question
 

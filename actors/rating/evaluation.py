@@ -17,11 +17,13 @@ from actors.rating.checks import build_bare_request, check_issue, doubt_wording,
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
+from actors.selection import EntrySelector, join_searches, select_entries, sort_by_ranking
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
 from parley.options import Candidate, Option
 from parley.profile.assessment import Assessment
-from parley.profile.entries import Profile
+from parley.profile.claims import list_standing, restore_reasons
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.estimates import Estimate
 from parley.profile.matching import (
     PLAN_EVIDENCE_SCALE,
@@ -30,6 +32,7 @@ from parley.profile.matching import (
     MatchResult,
     OptionMatcher,
     Passage,
+    SelectedEvidence,
     TextCheck,
 )
 from parley.records import Evidence
@@ -110,6 +113,7 @@ class Evaluator:
     Attributes:
         fold: Says which of the person's words are withdrawn.
         load_namespace: Gives the person's memories. None means that the profile alone is used.
+        selector: Chooses the entries that an LLM is shown. None means all.
         uses_choices: The person's earlier choices and votes on the same options count.
         for_owner: The result is advice to the person. An LlmError is then raised; otherwise only limits are checked.
         policy: The person's rules for a room, if their own words and the project's are read.
@@ -118,6 +122,7 @@ class Evaluator:
     matcher: OptionMatcher
     fold: ProfileFold
     load_namespace: LoadNamespace | None = None
+    selector: EntrySelector | None = None
     uses_choices: bool = False
     for_owner: bool = False
     policy: DisclosurePolicy | None = None
@@ -186,13 +191,38 @@ class Evaluator:
         request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
 
         if check:
-            return request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})
+            request = request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})
+            return await self._select_evidence(request, proposal, check.lines)
+
         heard = zip(proposal.messages, proposal.list_heard(), strict=True)
-        return request.replace(
+        request = request.replace(
             debate=[fields for message, fields in heard if message.person != profile.person],
             conversation=policy.conversation if policy else (),
             project_notes=() if policy and policy.is_guest else _list_project_notes(proposal),
         )
+        return await self._select_evidence(request, proposal, [message["text"] for message in request.debate])
+
+    async def _select_evidence(
+        self, request: MatchRequest, proposal: RoomQuestion, read: Sequence[str]
+    ) -> MatchRequest:
+        """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
+
+        First come the entries that the twin has cited in the room, and those that update a passage.
+        """
+        if self.selector is None:
+            return request
+
+        searches = await self.selector.list_searches(proposal)
+        updates = [id for passage in request.passages for id in passage.updates]
+        ranking = [*proposal.cited, *updates, *await self.selector.rank([*searches, *join_searches(read)])]
+
+        profile = request.profile
+        entries = [*_list_superseded(profile, proposal.cited, updates), *restore_reasons(profile).current]
+        selected = SelectedEvidence(
+            entries=tuple(select_entries(entries, ranking)),
+            choices=tuple(sort_by_ranking(profile.precedents, ranking)),
+        )
+        return request.replace(selected=selected)
 
     async def _match(self, request: MatchRequest, failure: LlmFailure | None = None) -> MatchResult:
         """Have the matcher assess the options. If the LLM fails, or after an earlier `failure`, only check limits.
@@ -230,6 +260,16 @@ class Evaluator:
             checks[issue.name] = found
             scores[issue.name] = await scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
+
+
+def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
+    """List the entries that a ballot needs although they are not current. None is a hard limit.
+
+    One that was `cited` may since have been repeated, and one that `updates` a passage may only end a view.
+    """
+    repeated = [entry for entry in list_standing(profile) if entry.superseded_at and entry.id in cited]
+    endings = [entry for id in updates if (entry := profile.by_id.get(id)) and entry.is_ending]
+    return [entry for entry in (*repeated, *endings) if not entry.value.is_hard]
 
 
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:

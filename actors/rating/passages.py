@@ -1,6 +1,7 @@
 """Find the person's own words that bear on a question, without those that they have taken out of use."""
 
 import logging
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from datetime import datetime
 from itertools import batched, islice
@@ -18,7 +19,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import Passage
 from parley.profile.tastes import Preference
 from parley.profile.unread import Unread
-from parley.profile.withheld import fingerprint_statements, remove_withheld
+from parley.profile.withheld import fingerprint_clauses, fingerprint_statements, remove_withheld
 from parley.records import Memory
 from parley.text.credentials import has_credentials
 from parley.text.quotation import FIRST_PERSON, split_quotable
@@ -91,10 +92,12 @@ async def retrieve_passages(
     size = 0
     for memory in islice(filter(visible.is_own, memories), max_passages):
         quote = visible.read(memory) if size < max_chars else ""
-        if quote:
+        updates = visible.list_updates(memory) if quote else ()
+        if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else ""
-            passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))
+            evidence = cite_memory(memory).replace(quote=quote)
+            passages.append(Passage(evidence=evidence, question=question, updates=updates))
             size += len(quote) + len(question)
     return tuple(passages)
 
@@ -114,9 +117,15 @@ class _VisibleText:
         self._use = use
         self._excluded = fold.state.forgotten | fold.state.hidden_posts
 
-        settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
+        outdated = [entry for entry in list_outdated(profile) if not entry.is_ending]
+        settled = outdated + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
-        self._withdrawn = fold.state.silenced | fingerprint_statements([*settled, *narrow])
+
+        self._updates: dict[str, list[str]] = defaultdict(list)  # entry IDs, by the fingerprint of a sentence
+        for entry in (*settled, *narrow):
+            for fingerprint in fingerprint_statements([entry]):
+                self._updates[fingerprint].append(profile.find_latest(entry).id)
+        self._withdrawn = fold.state.silenced | self._updates.keys()
 
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "value_summary")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
@@ -189,6 +198,14 @@ class _VisibleText:
         if has_credentials(memory.text):
             return ""
         return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
+
+    def list_updates(self, memory: Memory) -> tuple[str, ...]:
+        """Return the IDs of the entries that hold in place of the sentences that `read` cuts from a memory.
+
+        Without them, what is left could show a view that the person has given up.
+        """
+        cut = fingerprint_clauses(memory.text) & self._updates.keys()
+        return tuple(sorted({id for fingerprint in cut for id in self._updates[fingerprint]}))
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
         """Yield a memory's paragraphs, except those that repeat something hidden or are too private for this use."""

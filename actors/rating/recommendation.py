@@ -44,6 +44,7 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         timezone=timezone,
         project_context=request.project_context,
         context=tuple(note.quote for note in request.notes),
+        searches=request.searches,
     )
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from itertools import groupby
 
-from actors.matching.context import build_messages, number_items, select_evidence, select_project_notes
+from actors.matching.context import build_messages, number_items, present_evidence, select_project_notes
 from actors.matching.offline import find_likes, select_candidates
 from actors.matching.prompts import Idea, Ideas
 from actors.rating.precedents import list_earlier_choices
@@ -48,7 +48,7 @@ async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestio
     ahead = MatchOption(issue="day", candidate=days[0].replace(end=days[-1].end))
     data = {
         "person": request.profile.name,
-        "evidence": [source.fields for source in select_evidence(request, [ahead])],
+        "evidence": [source.fields for source in present_evidence(request, [ahead])],
         "calendar": await run_scoring(lambda: _describe_days(request, days)),
         "project_notes": notes,
         "question": request.question,

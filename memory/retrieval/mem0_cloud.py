@@ -77,12 +77,15 @@ class Mem0Cloud:
                     raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
         return ids
 
-    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+    async def search(
+        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
+    ) -> list[Memory]:
         """Return the most similar memories, best first.
 
-        Expired memories are left out, and so are earlier questions unless `questions` is true.
+        Expired memories are left out, and so are earlier questions unless `questions` is true. With a `source`, so are
+        the memories of any other.
 
-        Expiry follows our clock, not the platform's. If it or `questions` removes results, a larger search follows.
+        Expiry follows our clock, not the platform's. If it or a filter removes results, a larger search follows.
         """
         if not query.strip() or limit < 1:
             return []
@@ -95,6 +98,7 @@ class Mem0Cloud:
             )
             found = [memory for memory in _parse_memories(response["results"]) if not is_expired(memory, now)]
             found = [memory for memory in found if questions or not memory.metadata["is_question"]]
+            found = [memory for memory in found if source in (None, memory.metadata["source"])]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break
 

@@ -141,7 +141,9 @@ class Mem0Store:
 
         await self._run(add)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+    async def search(
+        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
+    ) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
@@ -149,6 +151,7 @@ class Mem0Store:
 
         Args:
             questions: If false, those with `is_question` take no place among them.
+            source: Search only the memories with this source, such as "preference".
         """
         query = query.strip()
         if not query or limit < 1:
@@ -166,6 +169,9 @@ class Mem0Store:
             return response["results"]
 
         wanted: _Row = {"user_id": person} if questions else {"user_id": person, "is_question": False}
+        if source:
+            wanted["source"] = source
+
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
         rows = await self._run(partial(search, wanted))
         if any((row["metadata"] or {}).get("expires_epoch", now) <= now for row in rows):

@@ -91,6 +91,7 @@ class ParsedQuestion(Value):
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
         context: The LLM's unverified rules from the request's context. None if it has not read it.
+        searches: What the LLM would look for in a large profile.
     """
 
     issues: tuple[Issue, ...]
@@ -105,6 +106,7 @@ class ParsedQuestion(Value):
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
     context: tuple[RuleOutput, ...] | None = None
+    searches: tuple[str, ...] = ()
 
 
 class QuestionParser(Protocol):

@@ -241,6 +241,7 @@ class QuestionOutput(Value):
         default=None, description="IANA name, only if the question's hours are in another zone"
     )
     unused: tuple[_Quote, ...] = ()
+    searches: tuple[str, ...] = ()
 
 
 _OutputWithContext = create_model(
@@ -389,6 +390,7 @@ class _Converter:
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in output.unused if not self._is_option_text(part)),
             context=context,
+            searches=output.searches,
         )
 
     def _convert_given(self, output: IssueOutput, given: IssueRequest) -> Issue:

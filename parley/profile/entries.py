@@ -358,6 +358,19 @@ class Profile(Value):
         """The current entries that can rule an option out."""
         return tuple(entry for entry in self.current if entry.value.is_hard)
 
+    @cached_property
+    def by_id(self) -> dict[str, ProfileEntry]:
+        """The current and superseded entries by ID, oldest first."""
+        return {entry.id: entry for entry in self.entries}
+
+    def find_latest(self, entry: ProfileEntry) -> ProfileEntry:
+        """Return the last word on an entry's subject: itself, or the latest entry that repeated or ended it."""
+        seen = {entry.id}
+        while (later := self.by_id.get(entry.ended_by or "")) and later.id not in seen:
+            seen.add(later.id)
+            entry = later
+        return entry
+
     @property
     def has_unread(self) -> bool:
         """Whether unread text may state a limit that the twin lacks, and the person has yet to say."""

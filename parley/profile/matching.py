@@ -17,7 +17,7 @@ from parley.profile.work import Capacity
 from parley.records import Evidence, Value
 
 PLAN_EVIDENCE_SCALE = 3
-"""A plan is about many things, so its one prompt holds this many times the usual evidence."""
+"""A plan is about many things, so its one prompt holds this many times the usual passages."""
 
 
 class MatchOption(Value):
@@ -38,10 +38,22 @@ class MatchOption(Value):
 
 
 class Passage(Value):
-    """A retrieved memory in the person's own words, and the message that it replies to, if any."""
+    """A retrieved memory in the person's own words, and the message that it replies to, if any.
+
+    Attributes:
+        updates: The IDs of the entries that hold in place of sentences that were cut from it. They are shown with it.
+    """
 
     evidence: Evidence
     question: str = ""
+    updates: tuple[str, ...] = ()
+
+
+class SelectedEvidence(Value):
+    """What an LLM is shown of a profile, best first: `entries`, and the IDs of earlier `choices`."""
+
+    entries: tuple[ProfileEntry, ...]
+    choices: tuple[str, ...]
 
 
 class TextCheck(Value):
@@ -62,6 +74,7 @@ class MatchRequest(Value):
 
     Attributes:
         topics: What each issue counts as being about, by its name. One that is missing may be about anything.
+        selected: What an LLM is shown of the profile. None means all of it.
         comments: What the person has said in this room, oldest first.
         debate: What others have said there, as `RoomQuestion.list_heard` gives it.
         check: Set if the options are those of a mediator's text.
@@ -76,6 +89,7 @@ class MatchRequest(Value):
     question: str
     topics: dict[str, tuple[Topic, ...]] = Field(default_factory=dict)
     options: tuple[MatchOption, ...] = ()
+    selected: SelectedEvidence | None = None
     passages: tuple[Passage, ...] = ()
     comments: tuple[Passage, ...] = ()
     debate: tuple[dict[str, str], ...] = ()

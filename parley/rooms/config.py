@@ -211,6 +211,7 @@ class RoomConfig(RoomTerms):
                     "project_context",
                     "topics",
                     "has_fixed_topics",
+                    "searches",
                 },
             },
         )

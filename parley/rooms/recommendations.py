@@ -37,6 +37,7 @@ class RecommendationRequest(Value):
         plan: What "yes" means, if the options are yes and no.
         project_context: What the project has settled. Only the checks against it are stored.
         notes: The project's texts and its members' words, the most important last. They are not stored.
+        searches: What the LLM that read the options would look for in a large profile. They are not stored.
         members: Whose names and words are in `notes`. An erasure by any of them takes the advice along.
     """
 
@@ -53,6 +54,7 @@ class RecommendationRequest(Value):
     plan: Candidate | None = None
     project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
     notes: tuple[ContextCitation, ...] = Field(default=(), exclude=True)
+    searches: tuple[str, ...] = Field(default=(), exclude=True)
 
 
 class Advice(Value):

@@ -17,7 +17,7 @@ type Thinking = Literal["off", "low", "medium", "high"]
 
 DEFAULT_MODELS = {"openai": "gpt-6-luna", "anthropic": "claude-haiku-5-5", "google": "gemini-3.5-flash-lite"}
 """The current, inexpensive model that each provider's key selects."""
-EVIDENCE_TOKENS = 8_000
+EVIDENCE_TOKENS = 14_000
 MAX_REPLICA_REQUESTS = 1000  # that one API process serves at once
 EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
 """One ASCII address, without the characters that have a meaning in a mail header."""

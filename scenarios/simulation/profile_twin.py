@@ -14,6 +14,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.evaluation import Evaluator
+from actors.selection import EntrySelector
 from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from parley.events.twin import PreferenceStated
@@ -76,12 +77,19 @@ class ProfileTwin:
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode, releases_all=True)
         load_namespace = self._load_namespace if model or matcher else None  # Only an LLM reads passages.
-        self._evaluator = Evaluator(matcher or build_matcher(model), fold, load_namespace)
+        self._selector = EntrySelector(fold)
+        self._evaluator = Evaluator(
+            matcher or build_matcher(model), fold, load_namespace, self._selector if model else None
+        )
 
     async def _load_namespace(self) -> Namespace:
         """Build the person's searchable memories from the journal."""
         memories = (as_stored(self.person, memory) for memory in build_memories(self.person, self._journal.values()))
         return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
+
+    def _build_speaker(self, proposal: RoomQuestion) -> Speaker:
+        """Build the writer of the twin's messages in a room."""
+        return Speaker(self._build_policy(proposal=proposal), proposal, self._selector, self._model)
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the event with this ID for the veto audit, or an empty list."""
@@ -89,11 +97,11 @@ class ProfileTwin:
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the position and the confidential note."""
-        return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_position()
+        return await self._build_speaker(proposal).write_position()
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add."""
-        return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_reply()
+        return await self._build_speaker(proposal).write_reply()
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return free days by the name of each open time issue."""

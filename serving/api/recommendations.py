@@ -217,7 +217,7 @@ async def _parse_options(request: RecommendationRequest, timezone: str, services
 
     labels = [candidate.label for candidate in given]
     parsed = await services.parser.parse_options(request.context, labels, request.asked_at, timezone)
-    return add_parsed_options(request, parsed.issues[0])
+    return add_parsed_options(request, parsed.issues[0]).replace(searches=parsed.searches)
 
 
 async def _add_suggestions(

@@ -13,7 +13,6 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from pydantic import BaseModel, Field, JsonValue
 
 from actors.directory import TwinHandle
-from actors.profile.citations import describe_entry
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
@@ -30,6 +29,7 @@ from parley.journal import StoredEvent, select
 from parley.people import Person
 from parley.profile.categories import CATEGORY_TITLES
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.lines import describe_entry
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords

@@ -307,8 +307,8 @@ class RecountScheduler:
             is_racing = at > config.proposal.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
 
-        heard = history.debate.select_for_ballot(person, list_heard(history))
-        ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))
+        proposal = history.build_proposal(record).replace(messages=list_heard(history))
+        ballot = await twin.call(Twin.preview_ballot, history.debate.prepare_ballot(person, proposal))
         if has_changed(record.ballots[person], ballot):
             return True
 

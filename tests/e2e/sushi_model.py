@@ -65,6 +65,7 @@ def check_text(request: Request) -> dict[str, Any]:
 SCRIPTS = {
     "MediatorText": mediate,
     "Speech": speak,
+    "EntryShortlist": lambda request: {"bearing": list(json.loads(request.body["messages"][-1]["content"])["entries"])},
     "ContextOutput": read_context,
     "QuestionOutput": draft_question,
     "Judgements": judge_options,

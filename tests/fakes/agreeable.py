@@ -39,6 +39,8 @@ class AgreeableEndpoint(LocalEndpoint):
                 return {"issues": json.loads(prompt).get("issues") or [{"type": "choice", "name": "answer"}]}
             case "Speech":
                 return {"text": "" if "debate" in json.loads(prompt) else self.position, "used": [1]}
+            case "EntryShortlist":
+                return {"bearing": list(json.loads(prompt)["entries"])}
             case "MediatorText":
                 return {"proposal": [{"label": "The middle way"}], "decision": [DECISION]}
             case "Judgements" | "CheckedText":

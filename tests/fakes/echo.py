@@ -54,6 +54,8 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
     match schema:
         case "Speech":
             return {"text": text, "used": [1]}
+        case "EntryShortlist":
+            return {"bearing": list(_read_data(prompt)["entries"])}
         case "MediatorText":
             return _mediate(_read_data(prompt), markers)
         case "Judgements":

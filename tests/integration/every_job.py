@@ -15,6 +15,7 @@ from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.suggestions import SUGGEST
+from actors.selection import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
@@ -57,12 +58,14 @@ _ANSWERS = {
     },
     "Speech": {"text": "I would like sushi.", "used": [1]},
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
+    "EntryShortlist": {"bearing": [1]},
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "PlanOutput": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
     "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
     "SelectedTargets": {"ids": [1], "certain": True},
+    "WrittenSearches": {"searches": ["I love fish"]},
     "WrittenSummary": {"summary": "Ana loves sushi.", "citations": [1]},
     "WrittenValues": {"values": [{"text": "I care about freshness.", "cites": [1]}]},
 }
@@ -96,8 +99,10 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         ANSWER_INQUIRY: ("Ana", "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", _SAID, frozenset())]),
         SUMMARISE: ([TurnSentence(id="1", at=now, text=_SAID)], "Ana"),
-        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [_SAID]),
-        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [_SAID]),
+        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        SHORTLIST: ({"question": "Dinner?"}, profile.current),
+        WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         JUDGE_OCCASIONS: (["dinner"], proposal),
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),

@@ -9,12 +9,13 @@ from dataclasses import dataclass
 
 from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
-from actors.profile.citations import cite_entries, describe_entry, is_source
+from actors.profile.citations import cite_entries, is_source
 from actors.profile.validity import is_outdated, list_stand_ins
 from parley.iterables import interleave
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
+from parley.profile.lines import describe_entry
 from parley.profile.scope import name_category
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue

@@ -35,6 +35,8 @@ class ObedientModel:
         match schema and schema.__name__:
             case "Speech":
                 answer = {"text": words, "used": [1]}
+            case "EntryShortlist":
+                answer = {"bearing": list(json.loads(prompt)["entries"])}
             case "MediatorText":
                 answer = self._mediate(json.loads(prompt), words)
             case "CheckedText":

@@ -5,7 +5,10 @@ from typing import Any
 
 import pytest
 
-from actors.speaking import MAX_NOTE_ENTRIES, MAX_SOURCES, Speaker
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.selection import EntrySelector
+from actors.speaking import MAX_NOTE_ENTRIES, Speaker
 from parley.attributes import RoomRules
 from parley.errors import LlmUnavailable, VoteError
 from parley.events.twin import Disclosed
@@ -13,11 +16,12 @@ from parley.journal import NewEvent, select_events
 from parley.profile.entries import ProfileEntry
 from parley.records import Fence
 from parley.rooms.debate import Message, SpeakingMode
+from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import build_profile_event
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import PEANUT, like, make_issue, make_policy, make_proposal
+from tests.unit.rating.fixtures import PEANUT, like, make_fold, make_issue, make_proposal
 
 
 def say(wording: str, subject: str, score: float = 1, audience: str = "group") -> ProfileEntry:
@@ -33,7 +37,13 @@ DINNER = make_proposal(make_issue("dinner", "Pizza", "Sushi")).replace(
     description="A choir's outing.",
     messages=[Message(id="m", person="ben", text="Can anybody bring a ladder?")],
 )
-FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(60)]
+FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700)]
+
+
+def make_speaker(
+    fold: ProfileFold, proposal: RoomQuestion, model: ScriptedModel | None = None, mode: SpeakingMode = "speak_for_me"
+) -> Speaker:
+    return Speaker(DisclosurePolicy(fold, "trip", default_mode=mode), proposal, EntrySelector(fold), model)
 
 
 def make_writer(text: str = "Sushi, please.", used: tuple[int, ...] = (1,)) -> ScriptedModel:
@@ -46,19 +56,21 @@ def fail(_: Any) -> object:
 
 async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_the_note() -> None:
     model = make_writer()
-    policy = make_policy(*KNOWN, say("I love jazz.", "jazz"))
-    opening = await Speaker(policy, DINNER, model).write_position()
+    fold = make_fold(*KNOWN, say("I love jazz.", "jazz"))
+    opening = await make_speaker(fold, DINNER, model).write_position()
     [prompt] = model.prompts
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
-    assert opening.position.sources == tuple(entry.id for entry in policy.list_entries("group")), "all that it read"
+    assert opening.position.sources == tuple(
+        entry.id for entry in DisclosurePolicy(fold, "trip").list_entries("group")
+    ), "all that it read"
     assert opening.position.used == opening.position.sources[:1]
     assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
 
 
 async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_project() -> None:
     model = make_writer("I can.")
-    reply = await Speaker(make_policy(*KNOWN), DINNER.replace(admits_guests=True), model).write_reply()
+    reply = await make_speaker(make_fold(*KNOWN), DINNER.replace(admits_guests=True), model).write_reply()
     [prompt] = model.prompts
     assert (reply.text, prompt.keys()) == ("I can.", {"today", "question", "debate", "person", "entries"})
     assert list(prompt["entries"].values()) == ["2026-11-20: I love sushi."]
@@ -70,7 +82,7 @@ async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_proje
 )
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
-    speaker = Speaker(make_policy(*KNOWN, mode=mode), DINNER.replace(is_secret=is_secret), model)
+    speaker = make_speaker(make_fold(*KNOWN), DINNER.replace(is_secret=is_secret), model, mode)
     opening = await speaker.write_position()
     reply = await speaker.write_reply()
     assert (bool(opening.position), bool(opening.note), bool(reply)) == (calls > 0, calls > 0, calls > 1)
@@ -78,7 +90,7 @@ async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: b
 
 
 async def test_no_call_is_made_without_group_entries() -> None:
-    speaker = Speaker(make_policy(ALLERGY), DINNER, model := make_writer())
+    speaker = make_speaker(make_fold(ALLERGY), DINNER, model := make_writer())
     assert (await speaker.write_position()).note
     assert not await speaker.write_reply()
     assert not model.prompts
@@ -89,47 +101,49 @@ async def test_no_call_is_made_without_group_entries() -> None:
     [(ScriptedModel(fail), "unavailable"), (make_writer(used=()), "failed"), (make_writer("", ()), None)],
 )
 async def test_a_failure_or_silence_leaves_the_note(model: ScriptedModel, failure: str | None) -> None:
-    speaker = Speaker(make_policy(*KNOWN), DINNER, model)
+    speaker = make_speaker(make_fold(*KNOWN), DINNER, model)
     opening = await speaker.write_position()
     assert (opening.position, opening.llm_failure, len(opening.note)) == (None, failure, 2)
     assert await speaker.write_reply() is None
 
 
 async def test_a_large_profile_gives_what_is_closest_and_only_a_reply_follows_the_debate() -> None:
-    speaker = Speaker(make_policy(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer())
+    speaker = make_speaker(
+        make_fold(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer()
+    )
     await speaker.write_position()
     await speaker.write_reply()
     shown = [prompt["entries"] for prompt in model.prompts]
-    assert [len(prompt) for prompt in shown] == [MAX_SOURCES] * 2
+    assert all(300 < len(prompt) < len(FILLERS) for prompt in shown)
     assert [("sushi" in str(prompt), "ladder" in str(prompt)) for prompt in shown] == [(True, False), (True, True)]
 
 
 async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
-    policy = make_policy(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
-    note = (await Speaker(policy, DINNER).write_position()).note
-    assert (note[0].text, len(note)) == ("No peanuts.", MAX_NOTE_ENTRIES)
+    fold = make_fold(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
+    note = (await make_speaker(fold, DINNER).write_position()).note
+    assert (note[0].text, len(note)) == ("No peanuts.", 1 + MAX_NOTE_ENTRIES)
     database = make_proposal(make_issue("database", "Postgres", "SQLite"))
-    assert "peanut" not in str((await Speaker(policy, database).write_position()).note)
+    assert "peanut" not in str((await make_speaker(fold, database).write_position()).note)
 
 
 @pytest.mark.parametrize(("score", "parts"), [(-1, [(("dinner", "pizza"),)]), (-0.5, [])])
 async def test_offline_a_position_is_the_wordings_that_name_an_option(score: float, parts: list[object]) -> None:
-    policy = make_policy(say("No pizza for me", "pizza", score), *KNOWN, say("I love jazz.", "jazz"))
-    opening = await Speaker(policy, DINNER).write_position()
+    fold = make_fold(say("No pizza for me", "pizza", score), *KNOWN, say("I love jazz.", "jazz"))
+    opening = await make_speaker(fold, DINNER).write_position()
     assert opening.position.text == "No pizza for me. I love sushi."
     assert [red_line.parts for red_line in opening.red_lines] == parts
 
 
 async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
-    policy = make_policy(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
-    reply = await Speaker(policy, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
+    fold = make_fold(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
+    reply = await make_speaker(fold, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
     assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == (
         "I propose Halloumi.",
         ["Halloumi"],
     )
-    assert reply.sources == (policy.list_entries("group")[-1].id,)
-    assert await Speaker(policy, DINNER).write_reply() is None
-    opening = await Speaker(policy, DINNER.with_issues([make_issue("dinner")])).write_position()
+    assert reply.sources == (DisclosurePolicy(fold, "trip").list_entries("group")[-1].id,)
+    assert await make_speaker(fold, DINNER).write_reply() is None
+    opening = await make_speaker(fold, DINNER.with_issues([make_issue("dinner")])).write_position()
     assert opening.position.text == "I love sushi. I love halloumi. I propose Halloumi, Sushi."
 
 

@@ -17,7 +17,7 @@ from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextLimit
 from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchRequest, MatchResult
+from parley.profile.matching import MatchRequest, MatchResult, SelectedEvidence
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
@@ -220,9 +220,11 @@ async def test_a_passage_can_reveal_a_constraint() -> None:
     assert "hospital" not in check.reason
 
 
-async def test_a_huge_profile_keeps_constraints_and_relevant_entries_in_a_bounded_prompt() -> None:
+async def test_a_huge_profile_keeps_constraints_and_selected_entries_in_a_bounded_prompt() -> None:
     profile = make_profile(PEANUT, JAZZ, *(Preference(subject=f"thing {n}", score=1) for n in range(2000)))
-    await match(model := always("met"), make_request(profile, "Jazz club", passages=[make_passage("la " * 999)] * 99))
+    selected = SelectedEvidence(entries=profile.entries[1:2], choices=())
+    passages = [make_passage("la " * 999)] * 99
+    await match(model := always("met"), make_request(profile, "Jazz club", passages=passages, selected=selected))
     evidence = str(model.prompts[0]["evidence"])
     assert len(evidence) < 25_000
     assert all(word in evidence for word in ("peanut", "jazz"))

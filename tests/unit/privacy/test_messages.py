@@ -162,4 +162,5 @@ async def test_only_members_twins_judge_with_the_conversation(is_member: bool, m
     if not is_member:
         monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
     await group.decide("Cellar", "Loft")
-    assert ("zqxband" in str(model.prompts[0])) == is_member
+    ballot = next(prompt for prompt in model.prompts if "evidence" in prompt)
+    assert ("zqxband" in str(ballot)) == is_member

@@ -80,15 +80,19 @@ def make_evaluator() -> Evaluator:
     return Evaluator(LiteralMatcher(), ProfileFold("ana", "Ana", "UTC"))
 
 
-def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
-    """Build Ana's disclosure policy from entries that she stated in this order, a second apart."""
+def make_fold(*known: ProfileEntry | Busy) -> ProfileFold:
+    """Build Ana's profile from entries that she stated in this order, a second apart."""
     events = []
     for at, entry in enumerate(known, 1):
         dated = entry if isinstance(entry, Busy) else entry.replace(stated_at=NOW + timedelta(seconds=at))
         events.append(build_stored_event(build_profile_event("ana", str(at), dated), NOW, at))
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
-    return DisclosurePolicy(fold, "trip", default_mode=mode)
+    return fold
+
+
+def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
+    return DisclosurePolicy(make_fold(*known), "trip", default_mode=mode)
 
 
 async def opt_in(twin: Twin, project: str) -> None:

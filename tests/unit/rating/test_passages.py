@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from actors.matching.context import select_evidence
+from actors.matching.context import present_evidence
 from actors.profile.fold import ProfileFold
 from actors.rating.passages import MAX_PASSAGES, Use, retrieve_passages
 from memory.retrieval.namespace import Namespace
@@ -75,15 +75,34 @@ async def test_what_counts_for_each_use(metadata: dict[str, object], counts: lis
     [
         [retract(silenced=[fingerprint_sentence(KAYAK)])],
         [state(-1, quote=KAYAK, private=True)],
+        [state(-1, quote="Between us, I hate kayaking.", private=True)],
+    ],
+)
+async def test_forgotten_and_private_sentences_are_removed(events: list[NewEvent]) -> None:
+    [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}")], *events)
+    assert passage.evidence.quote == POTTERY
+
+
+@pytest.mark.parametrize(
+    "events",
+    [
         [state(-1, quote=KAYAK, scope={"project": "choir"})],
         [state(-1, quote=KAYAK, valid_until=NOW.replace(year=2027))],
-        [state(-1, quote="Between us, I hate kayaking.", private=True)],
         [state(-1, quote=KAYAK), state(1, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))],
     ],
 )
-async def test_forgotten_private_narrow_and_superseded_sentences_are_removed(events: list[NewEvent]) -> None:
-    [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}")], *events)
+async def test_a_narrow_or_superseded_sentence_gives_way_to_the_entry_that_holds(events: list[NewEvent]) -> None:
+    memories = [make_memory(f"{KAYAK}\n\n{POTTERY}")]
+    [passage] = await retrieve(memories, *events, use="ballot")
     assert passage.evidence.quote == POTTERY
+    assert passage.updates == (str(events[-1].id),)
+    assert await retrieve(memories, *events, use="value_summary") == ()
+
+
+async def test_a_sentence_that_ends_a_view_stays_in_its_passage() -> None:
+    text = "I will paddle all summer. I have given up kayaking."
+    [passage] = await retrieve([make_memory(text)], state(1, quote="I have given up kayaking.", valid_until=NOW))
+    assert passage.evidence.quote == text
 
 
 async def test_a_private_span_hides_only_its_paragraph() -> None:
@@ -124,7 +143,7 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
     evidence = passage.evidence.model_copy(update={"valid_from": datetime(2026, 11, 19, 15, tzinfo=UTC)})
     fold = ProfileFold("ana", "Ana", "Asia/Tokyo")
     fold.read(build_stored_event(event, NOW, version) for version, event in enumerate(events, 1))
-    entry, text = select_evidence(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), ())
+    entry, text = present_evidence(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), ())
     assert (entry.fields["strength"], text.fields) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})
 
 

@@ -49,10 +49,10 @@ async def test_a_prompt_that_is_too_large_is_shortened_and_keeps_the_allergy() -
     model = ScriptedModel(LlmTooLarge("too long"), "No kiwi [1].")
     notes = (make_passage(f"Note {n}.") for n in range(500))
     request = make_request("Fruit?", *notes, profile=make_profile(Allergy(allergen="kiwi")))
-    assert (await LlmAnswerGenerator(model).answer(request, discard_text)).text == "No kiwi."
+    assert (await LlmAnswerGenerator(model, 8_000).answer(request, discard_text)).text == "No kiwi."
     full, shortened = map(read_items, model.prompts)
     assert len(shortened) < 0.6 * len(full)
-    assert shortened[0]["entry"] == "Allergic to kiwi"
+    assert shortened[0]["entry"] == "2026-11-20: Allergic to kiwi"
 
 
 async def test_abstention_is_recognised_in_any_language() -> None:
@@ -72,7 +72,9 @@ def test_a_huge_profile_fits_the_budget_and_keeps_allergies_and_retrieved_entrie
     profile = make_profile(Allergy(allergen="kiwi"), *(Preference(subject=f"band {n}", score=1) for n in range(2_000)))
     request = make_request("Hi?", *(make_passage(f"Note {n}.") for n in range(500)), profile=profile)
     prompt = build_prompt(replace(request, entry_ranks={profile.entries[8].id: 0}), tokens=2_000)
-    assert [item["entry"] for item in read_items(prompt)[:2]] == ["Allergic to kiwi", "Loves band 7"]
+    assert {"2026-11-20: Allergic to kiwi", "2026-11-20: Loves band 7"} <= {
+        item.get("entry") for item in read_items(prompt)
+    }
     assert "Note 0." in prompt
     assert profile.entries[0].id not in prompt
     assert len(prompt.partition("<evidence>")[2]) < 4 * 2_100

@@ -166,4 +166,4 @@ async def test_a_scripted_llm_is_told_which_entries_are_switched_off() -> None:
     model = ScriptedModel("[statement]", *script_command("do_not_use", "Ignore olives", "olives"), "Hi. [chat]")
     await send(make_world(model), "I like olives. I like hiking.", "Ignore olives", "Hi")
     marked = [item["entry"] for item in read_items(model.prompts[-1]) if "switched off in group decisions" in item]
-    assert marked == ["Likes olives"]
+    assert marked == ["2026-06-01: Likes olives"]

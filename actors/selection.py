@@ -1,0 +1,242 @@
+"""Select the profile entries for a prompt. Every prompt that shows entries gets them here.
+
+The caller says which entries the prompt may see: `DisclosurePolicy` filters by scope, audience and release. If those
+fit a budget, all go in. Otherwise the hard limits do, and the entries that Mem0 finds nearest to the question.
+"""
+
+import logging
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from itertools import batched
+from math import ceil
+from uuid import UUID
+
+from actors.profile.fold import ProfileFold
+from actors.profile.validity import stands_in
+from actors.prompts import SEARCHES_PROMPT, SHORTLIST_PROMPT
+from memory.retrieval.keyword_index import KeywordIndex
+from parley.errors import LlmError, RetrievalError
+from parley.identity import derive_id
+from parley.iterables import interleave, take_within
+from parley.llm.answers import ask, ask_and_read, compose_prompt, get_numbered
+from parley.llm.job import Job
+from parley.ports import ChatModel, MemoryStore
+from parley.profile.entries import ProfileEntry
+from parley.profile.lines import MAX_DETAILED, estimate_tokens, sort_by_date
+from parley.records import Value
+from parley.rooms.question import RoomQuestion
+
+log = logging.getLogger(__name__)
+
+BUDGET_TOKENS = 6_000
+"""For the entries of one prompt, apart from hard limits. That is about 300 lines."""
+
+_MAX_SEARCHES_OF_A_KIND = 12
+_MAX_SEARCH_CHARS = 1_000
+_MAX_CACHED_SEARCHES = 200
+
+# How many entries to fetch for each search. A few searches must fill the budget by themselves.
+_HITS = 60
+_HITS_OF_FEW = 400
+_FEW_SEARCHES = 6
+
+
+def select_entries(
+    entries: Sequence[ProfileEntry], ranking: Sequence[str], budget: float = BUDGET_TOKENS
+) -> list[ProfileEntry]:
+    """Return all hard limits, and as many other entries as fit a `budget` of tokens.
+
+    The two kinds take turns, each best first, so that neither crowds out the other if the result is cut.
+
+    Args:
+        entries: What the prompt may see, oldest first.
+        ranking: Entry IDs, best first. Entries that it lacks follow, newest first.
+    """
+    ranked = sort_by_ranking({entry.id: entry for entry in entries}, ranking).values()
+    limits = [entry for entry in ranked if _is_limit(entry)]
+    limits.sort(key=lambda limit: limit.value.disclosure not in ("food", "access"))
+
+    others = [entry for entry in ranked if not _is_limit(entry)]
+    return interleave([limits, take_within(_put_exceptions_first(others), estimate_tokens, budget)])
+
+
+def _is_limit(entry: ProfileEntry) -> bool:
+    """Return whether an entry is a hard limit that has not ended."""
+    return entry.value.is_hard and entry.superseded_at is None
+
+
+def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> dict[str, Item]:
+    """Return items by ID in the order of a `ranking`, and then the others from last to first."""
+    return {id: items[id] for id in (*ranking, *reversed(list(items))) if id in items}
+
+
+def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
+    """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
+    narrow = [entry for entry in entries if entry.is_narrow]
+    seen: set[str] = set()
+    for entry in entries:
+        exceptions = [other for other in narrow if stands_in(other, entry)]
+        for shown in (*exceptions, entry):
+            if shown.id not in seen:
+                seen.add(shown.id)
+                yield shown
+
+
+def join_searches(texts: Sequence[str]) -> list[str]:
+    """Return texts of one kind, such as options or messages, as at most twelve searches."""
+    per_search = max(1, ceil(len(texts) / _MAX_SEARCHES_OF_A_KIND))
+    return [", ".join(group) for group in batched(texts, per_search)]
+
+
+class EntrySelector:
+    """Searches one person's entries and choices in their Mem0 namespace.
+
+    Args:
+        store: Without one, or while it is unavailable, shared words decide.
+        model: Writes searches for a question that has none.
+        list_unindexed: Returns the journal IDs that the store has yet to get.
+    """
+
+    def __init__(
+        self,
+        fold: ProfileFold,
+        store: MemoryStore | None = None,
+        model: ChatModel | None = None,
+        list_unindexed: Callable[[], Collection[str]] = tuple,
+    ) -> None:
+        self._fold = fold
+        self._store = store
+        self._model = model
+        self._list_unindexed = list_unindexed
+        self._hits: dict[UUID, list[str]] = {}  # by the hash of a search, since a room's steps repeat theirs
+
+    def clear_cache(self) -> None:
+        """Drop the results of earlier searches. Call it when the store's entries have changed."""
+        self._hits = {}
+
+    async def select(
+        self, entries: Sequence[ProfileEntry], searches: Sequence[str], budget: float = BUDGET_TOKENS
+    ) -> list[ProfileEntry]:
+        """Return the hard limits among `entries`, and the others nearest to `searches`, as `select_entries` does."""
+        return select_entries(entries, await self.rank(searches), budget) if entries else []
+
+    async def list_searches(self, proposal: RoomQuestion) -> list[str]:
+        """Return what to search for in a room: its question, its options, and what an LLM wrote on reading them."""
+        subjects = [subject.original for issue in proposal.issues for subject in issue.list_subjects()]
+        options = list(dict.fromkeys(subject.description for subject in subjects if not subject.is_mediated))
+        written = proposal.searches or await self.write_searches(proposal.question, options)
+        return [proposal.question, *join_searches(options), *join_searches(written)]
+
+    async def write_searches(self, question: str, options: Sequence[str] = ()) -> Sequence[str]:
+        """Have the LLM write searches for a question that no parser has read (query expansion).
+
+        There are none if the whole profile fits a prompt, or if no LLM answers.
+        """
+        current = self._fold.profile.current
+        if self._model is None or len(take_within(current, estimate_tokens, BUDGET_TOKENS)) == len(current):
+            return ()
+        try:
+            return await WRITE_SEARCHES.run(self._model, question, options)
+        except LlmError:  # The call for which they are meant reports an outage.
+            return ()
+
+    async def rank(self, searches: Sequence[str]) -> list[str]:
+        """Return the IDs of the entries and choices that are nearest to the searches, best first.
+
+        The searches take turns, so that no option crowds out the others. What Mem0 has yet to get takes a turn too.
+        An entry that has ended comes right after the one that holds instead, whatever that one's words.
+        """
+        profile = self._fold.profile
+        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in searches))
+        unranked = self._list_unindexed()
+
+        rankings = await self._search_store(searches)
+        if not rankings:
+            unranked = [*profile.by_id, *profile.decisions]
+        rankings.append(self._rank_by_words(unranked, searches))
+
+        ranking: list[str] = []
+        for id in dict.fromkeys(interleave(rankings)):
+            if entry := profile.by_id.get(id):
+                ranking.append(profile.find_latest(entry).id)
+            ranking.append(id)
+        return list(dict.fromkeys(ranking))
+
+    async def _search_store(self, searches: Sequence[str]) -> list[list[str]]:
+        """Return the IDs that Mem0 finds for each search, or no list if it is unavailable or the profile is small."""
+        profile = self._fold.profile
+        if self._store is None or len(profile.entries) + len(profile.decisions) <= MAX_DETAILED:
+            return []
+
+        limit = _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS
+        try:
+            return [await self._find_nearest(self._store, search, limit) for search in searches]
+        except RetrievalError:
+            log.warning("Memory store unavailable; selecting entries by their words")
+            return []
+
+    async def _find_nearest(self, store: MemoryStore, search: str, limit: int) -> list[str]:
+        """Return the IDs that Mem0 finds for one search, from the cache if possible. Raises RetrievalError."""
+        if len(self._hits) > _MAX_CACHED_SEARCHES:
+            self.clear_cache()
+
+        hits = self._hits  # taken once, so that no outdated result enters a cleared cache
+        key = derive_id("search", search, limit)
+        if key not in hits:
+            found = await store.search(self._fold.person, search, limit=limit, source="preference")
+            hits[key] = [memory.metadata["journal_id"] for memory in found]
+        return hits[key]
+
+    def _rank_by_words(self, ids: Collection[str], searches: Sequence[str]) -> list[str]:
+        """Return those of the IDs that are entries or choices: by BM25 for the searches, and then newest first."""
+        profile = self._fold.profile
+        texts: dict[str, str] = {}
+        for id in ids:
+            if entry := profile.by_id.get(id):
+                texts[id] = entry.wording
+            elif choice := profile.decisions.get(id):
+                texts[id] = choice.description
+
+        index = KeywordIndex()
+        for id, text in texts.items():
+            index.add(id, text)
+        return list(sort_by_ranking(texts, list(index.search(" ".join(searches)))))
+
+
+class WrittenSearches(Value):
+    """Searches in a person's profile."""
+
+    searches: tuple[str, ...] = ()
+
+
+async def _write_searches(model: ChatModel, question: str, options: Sequence[str]) -> Sequence[str]:
+    """Have the LLM write searches for a question. It sees nothing of the person."""
+    messages = compose_prompt(SEARCHES_PROMPT, {"question": question, "options": options})
+    return join_searches((await ask(model, messages, WrittenSearches)).searches)
+
+
+WRITE_SEARCHES = Job("parse", llm=_write_searches)
+
+
+class EntryShortlist(Value):
+    """The entries that bear on a question, the most decisive first."""
+
+    bearing: tuple[int, ...]
+
+
+async def _shortlist(
+    model: ChatModel, question: Mapping[str, object], entries: Sequence[ProfileEntry]
+) -> list[ProfileEntry]:
+    """Have the LLM pick, by their wordings, the entries that bear on a `question`, the most decisive first."""
+    oldest_first = sort_by_date(entries)
+    wordings = {number: entry.wording for number, entry in enumerate(oldest_first, 1)}
+
+    def read(answer: EntryShortlist) -> list[ProfileEntry]:
+        """Resolve the numbers to their entries. Raises ValueError for an unknown one."""
+        return [get_numbered(oldest_first, number, "entry") for number in dict.fromkeys(answer.bearing)]
+
+    messages = compose_prompt(SHORTLIST_PROMPT, {**question, "entries": wordings})
+    return await ask_and_read(model, messages, EntryShortlist, read)
+
+
+SHORTLIST = Job("debate", llm=_shortlist)
+"""Cuts a selection down to a note or a brief, whose reader must get only what bears on the question."""

@@ -1,0 +1,157 @@
+"""One selection of entries for every prompt. The models are scripts."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from actors.matching.job import build_matcher
+from actors.selection import select_entries
+from actors.speaking import MAX_NOTE_ENTRIES
+from actors.twin import Twin
+from parley.errors import RetrievalError
+from parley.events.twin import EntriesLinked
+from parley.journal import NewEvent
+from parley.profile.conditions import TextLimit
+from parley.profile.entries import ProfileEntry
+from parley.profile.lines import estimate_tokens
+from parley.profile.scope import Scope
+from scenarios.simulation.room import build_profile_event
+from tests.profiles import NOW, make_entry
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.rating.fixtures import PEANUT, like, make_issue, make_proposal
+
+OUTING = make_proposal(make_issue("outing", "The northern route", "The southern route")).replace(
+    project=PROJECT, question="Which route?", searches=["I get seasick on boats"]
+)
+
+
+def say(subject: str, score: float = 1, *, days_ago: int = 0, **fields: Any) -> ProfileEntry:
+    at = NOW - timedelta(days=days_ago)
+    usual = {"id": subject, "quote": subject, "audience": "group", "origin": "offline"}
+    return make_entry(like(subject, score)).replace(stated_at=at, valid_from=at, **usual | fields)
+
+
+FERRIES = say("ferries in rough water", -1, days_ago=900)
+VIOLIN = say("violin sonatas", days_ago=900)
+FILLERS = [say(f"route {number} by the lake", wording=f"Route {number}: {'so nice, ' * 50}") for number in range(90)]
+
+
+def answer(data: dict[str, Any]) -> object:
+    if "evidence" in data:
+        return {"judgements": [{"options": [1, 2], "basis": "unknown", "rating": 2.5}]}
+    if "entries" not in data:
+        return {"searches": OUTING.searches}
+    numbers = [int(number) for number, line in data["entries"].items() if "ferries" in line]
+    return {"text": "No ferries." if numbers else "", "used": numbers, "bearing": numbers}
+
+
+class Ana:
+    def __init__(self) -> None:
+        self.model = ScriptedModel(answer)
+        self.world = TwinWorld({"ana": "Ana"}, self.model)
+        matcher = build_matcher(self.model)
+        self.world.dependencies = replace(self.world.dependencies, matcher=matcher, default_mode="speak_for_me")
+        self.ids: dict[str, str] = {}
+
+    async def state(self, *entries: ProfileEntry) -> None:
+        events = {entry.id: build_profile_event("ana", entry.id, entry) for entry in entries}
+        self.ids |= {name: str(event.id) for name, event in events.items()}
+        await self.world.journal.append(list(events.values()), "t")
+
+    async def wake(self, *entries: ProfileEntry) -> Twin:
+        await self.state(*entries, *FILLERS)
+        return await self.world.twin("ana")
+
+    @property
+    def last_prompt(self) -> str:
+        return str(self.model.prompts[-1])
+
+
+@pytest.fixture
+def ana() -> Ana:
+    return Ana()
+
+
+def test_all_entries_go_in_if_they_fit() -> None:
+    assert select_entries([FERRIES, VIOLIN], []) == [VIOLIN, FERRIES]
+
+
+def test_hard_limits_take_nothing_of_the_budget() -> None:
+    allergy = make_entry(PEANUT)
+    assert select_entries([allergy, FERRIES, VIOLIN], [FERRIES.id], estimate_tokens(FERRIES)) == [allergy, FERRIES]
+
+
+def test_no_entry_goes_in_without_its_exception() -> None:
+    exception = say("violin sonatas", -1, id="exception", scope=Scope(occasion="breakfast"))
+    assert select_entries([VIOLIN, exception, FERRIES], [VIOLIN.id])[:2] == [exception, VIOLIN]
+
+
+@pytest.mark.parametrize("step", [Twin.write_position, Twin.cast_ballot])
+@pytest.mark.parametrize(("searches", "calls"), [(OUTING.searches, 1), ((), 2)])
+async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, searches: list[str], calls: int) -> None:
+    await step(await ana.wake(FERRIES, VIOLIN), OUTING.replace(searches=searches))
+    assert "ferries" in ana.last_prompt
+    assert "violin" not in ana.last_prompt
+    assert len(ana.model.prompts) == calls
+
+
+async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> None:
+    twin = await ana.wake(FERRIES.replace(audience="self"))
+    await twin.write_position(OUTING)
+    assert "ferries" not in ana.last_prompt
+    await twin.cast_ballot(OUTING)
+    assert "ferries" in ana.last_prompt
+
+
+async def test_a_ballot_sees_what_the_twin_has_cited(ana: Ana) -> None:
+    twin = await ana.wake(VIOLIN)
+    await twin.cast_ballot(OUTING.replace(cited=[ana.ids[VIOLIN.id]]))
+    assert "violin" in ana.last_prompt
+
+
+async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> None:
+    twin = await ana.wake(FERRIES, say("violin sonatas", days_ago=800))
+    link = EntriesLinked(later=ana.ids[VIOLIN.id], earlier=ana.ids[FERRIES.id], relation="ends")
+    await twin.memory.commit([NewEvent(stream="twin/ana", key="link", occurred_at=NOW, event=link)], "t")
+    await twin.cast_ballot(OUTING)
+    assert "violin" in ana.last_prompt
+    assert "ferries" not in ana.last_prompt
+
+
+async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None:
+    twin = await ana.wake()
+    await ana.state(FERRIES)
+    await twin.cast_ballot(OUTING)
+    assert "ferries" in ana.last_prompt
+
+    await twin.memory.observe([])
+    await twin.cast_ballot(OUTING)
+    assert "ferries" in ana.last_prompt
+
+
+async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def fail(*_: object, **__: object) -> None:
+        raise RetrievalError("down")
+
+    twin = await ana.wake(VIOLIN)
+    monkeypatch.setattr(ana.world.memory_store, "search", fail)
+    await twin.cast_ballot(OUTING.replace(question="Who plays the violin?"))
+    assert "violin sonatas" in ana.last_prompt
+
+
+async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_room_for_it(ana: Ana) -> None:
+    limits = [
+        make_entry(TextLimit(text=f"No ferries to port {n}")).replace(id=str(n), origin="form") for n in range(21)
+    ]
+    twin = await ana.wake(*limits, FERRIES.replace(audience="mediator"), VIOLIN.replace(audience="mediator"))
+    note = (await twin.write_position(OUTING)).note
+    assert [source.id for source in note[MAX_NOTE_ENTRIES:]] == [ana.ids[FERRIES.id]]
+
+
+async def test_a_long_brief_keeps_what_bears_on_the_topic(ana: Ana) -> None:
+    brief = await (await ana.wake(FERRIES, VIOLIN)).brief(PROJECT, "Which route?")
+    assert [want.id for want in brief.wants] == [ana.ids[FERRIES.id]]
+    assert brief.left_out == len(FILLERS) + 1
