@@ -496,11 +496,10 @@ class TwinMemory:
         await self.refresh()
         return self.fold.build_file_profile(files, without=new), self.fold.build_file_profile(files)
 
-    async def list_current_entries(self, without: Collection[str]) -> Sequence[ProfileEntry]:
-        """Return the entries that would hold if those with the IDs `without` had never been stated."""
+    async def list_adjusted_entries(self) -> list[ProfileEntry]:
+        """Return the current secrets and soft limits, so that code keeps their repetitions in an import the same."""
         await self.catch_up()
-        profile = self.fold.build_profile_without(without) if without else self.fold.profile
-        return profile.current
+        return [entry for entry in self.fold.profile.current if entry.confidential or entry.value.is_soft_limit]
 
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""

@@ -201,7 +201,8 @@ class VolatileTwin:
         sources: list[SourceText] = []
         for text in texts:
             file = list(uploads).index(text.sha256)
-            sources.append(text.source.replace(file=file, is_description=uploads[text.sha256].is_description))
+            is_description = uploads[text.sha256].is_description
+            sources.append(text.source.replace(is_imported=True, file=file, is_description=is_description))
 
         profile = await self.twin.memory.profile()
         extraction = await self._extractor.extract(sources, self.person, profile.current)

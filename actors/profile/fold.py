@@ -313,10 +313,6 @@ class ProfileFold:
             )
         return self._profile
 
-    def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
-        """Return the profile as if these entries had never been stated. It has no value summary."""
-        return self._build_profile(lambda entry_id: entry_id not in entry_ids)
-
     def build_file_profile(self, files: Collection[str], without: Collection[str] = ()) -> Profile:
         """Return the part of the profile that some files touch, as if those `without` had stated nothing.
 

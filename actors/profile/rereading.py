@@ -68,12 +68,7 @@ def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime
 
 
 def _reveals(later: Statement, secret: Statement) -> bool:
-    """Return whether a later statement gives a secret away by ending or contradicting it.
-
-    An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit.
-    """
+    """Return whether a later statement gives a secret away by ending or contradicting it."""
     if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
         return False
-    if secret.key in (later.key, *later.supersedes):
-        return later.is_ending or contradicts(later, secret)
-    return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard
+    return secret.key in (later.key, *later.supersedes) and (later.is_ending or contradicts(later, secret))

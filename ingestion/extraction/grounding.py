@@ -24,6 +24,7 @@ from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
 from parley.profile.base import ExtractedClaim, More
+from parley.profile.categories import parse_category
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, Caution, ExtractedStatement, SourceText
@@ -50,7 +51,6 @@ class ExtractionResponse(Value):
     """The statements found."""
 
     statements: tuple[Annotated[ValueClaim | Dismissal, Field(discriminator="kind")], ...]
-    files_conflict: bool = Field(default=False, description="Texts on different sides of a <file/> disagree")
 
 
 class ByteRange(NamedTuple):
@@ -130,19 +130,21 @@ class GroundedBatch:
 
     Attributes:
         segments: The texts that the LLM saw, numbered from 1.
-        known: The entries that it saw, numbered from 1.
+        shown: The entries that it saw, numbered from 1.
         zone: The author's time zone.
         projects: The IDs of the projects that it saw, numbered from 1.
+        known: Entries whose secrecy or softness passes to their repetitions, whether it saw them or not.
         statements: The accepted claims.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         cautions: What the person should know about the reading.
-        mixes_files: One file corrects another, or a quote may come from either of two files.
+        mixes_files: A quote may come from either of two files.
     """
 
     segments: Sequence[Segment]
-    known: Sequence[Statement]
+    shown: Sequence[Statement]
     zone: ZoneInfo
     projects: Sequence[str] = ()
+    known: Sequence[Statement] = ()
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     cautions: set[Caution] = field(default_factory=set[Caution])
@@ -226,7 +228,7 @@ class GroundedBatch:
         return value
 
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
-        """Build a claim's statement with its dates, scope and audience, and with what it replaces or is ended by.
+        """Build a claim's statement with its dates, scope and audience, and with what it replaces.
 
         Raises ValueError if it does not end after it starts, or refers to an unknown project or entry.
         """
@@ -247,6 +249,7 @@ class GroundedBatch:
             dated_by="header" if written else source.dated_by,
             valid_from=since or min(stated_at, self._parse_moment(more.until) or stated_at),
             valid_until=until,
+            filed_under=parse_category(claim.area),
         )
 
         project = get_numbered(self.projects, more.project, "project") if more.project else None
@@ -255,10 +258,6 @@ class GroundedBatch:
         if has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}\n{statement.wording}"):
             statement = statement.make_private(confidential=True)
         statement = _keep_secret(statement, self.known)
-
-        for successor in self._look_up([more.replaced_by] if more.replaced_by else []):
-            if _may_end(successor, statement):
-                statement = _end_before(statement, successor)
         return _supersede(statement, self._look_up(more.replaces))
 
     def _find_entry_date(self, more: More, source: SourceText) -> datetime | None:
@@ -274,8 +273,8 @@ class GroundedBatch:
         return parse_moment(text, self.zone, default_time) if text else None
 
     def _look_up(self, numbers: Sequence[int]) -> list[Statement]:
-        """Return the known entries with these numbers, from 1. Raises ValueError for an unknown number."""
-        return [get_numbered(self.known, number, "known entry") for number in numbers]
+        """Return the shown entries with these numbers, from 1. Raises ValueError for an unknown number."""
+        return [get_numbered(self.shown, number, "known entry") for number in numbers]
 
 
 def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
@@ -297,33 +296,6 @@ def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
     secrets = (entry.replace(scope=statement.scope) for entry in known if entry.confidential)
     return statement.inherit_privacy(
         secret for secret in secrets if identify_claim(secret) == identify_claim(statement)
-    )
-
-
-def _may_end(successor: Statement, statement: Statement) -> bool:
-    """Return whether a known entry, the `successor`, may end a newly read statement.
-
-    It must cover the statement's scope, and a temporary entry ends no lasting one. An undated hard limit ends only by
-    what was provably written after it.
-    """
-    if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
-        return False
-    if statement.value.is_hard and not statement.is_dated:
-        return successor.is_dated and successor.stated_at >= statement.stated_at
-    return not successor.yields_to(statement)
-
-
-def _end_before(statement: Statement, successor: Statement) -> Statement:
-    """End a statement where its successor begins.
-
-    It is also dated before that successor, which it would otherwise replace in turn.
-    """
-    stated_at = min(statement.stated_at, successor.stated_at - _INSTANT)
-    ended = max(successor.stated_at, successor.valid_from)
-    return statement.replace(
-        stated_at=stated_at,
-        valid_from=min(statement.valid_from, stated_at),
-        valid_until=min(statement.valid_until or ended, ended),
     )
 
 

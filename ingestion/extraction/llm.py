@@ -4,12 +4,10 @@ import heapq
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import groupby
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.prompts import (
-    AHEAD_OF_HISTORY_NOTE,
     CLAIMED_TEXT_CONTEXT,
     CONTEXT_NOTE,
     KNOWN_ENTRIES_NOTE,
@@ -32,7 +30,6 @@ MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions
 _MAX_FRAGMENT_CHARS = 25
 MAX_KNOWN_ENTRIES = 150
 _MIN_SPLIT_CHARS = 400
-_FEW_FILES = 4
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
@@ -42,11 +39,10 @@ _KEYWORD = re.compile(r"\w{4,}")
 async def extract_batches(
     model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[Statement] = ()
 ) -> list[GroundedBatch]:
-    """Return one result per request, in text order. Its statements may supersede `known` entries.
+    """Return one result per request, in text order. No request depends on another.
 
-    Requests are sequential, because each must see what the earlier ones found in order to supersede it.
-    A request that is too long, or whose response is cut off, is repeated in two halves. Files whose
-    statements cannot be kept apart are read again in smaller groups.
+    Statements may supersede `known` entries, except those of an import, for which the LLM is shown none.
+    A request is repeated in two halves if it is too long, if its response is cut off, or if a quote fits two files.
 
     Raises:
         LlmError: If a request fails or its response is invalid.
@@ -56,19 +52,17 @@ async def extract_batches(
     while pending:
         segments = pending.popleft()
         try:
-            batch = await _request(model, segments, author, _select_known(known, segments))
+            batch = await _request(model, segments, author, known)
         except LlmTooLarge:
             if len(segments) == 1 and len(segments[0].text) < _MIN_SPLIT_CHARS:
                 raise
             pending.extendleft(reversed(_halve_batch(segments)))
             continue
 
-        if batch.mixes_files and len(files := _split_by_file(segments)) > 1:
-            pending.extendleft(reversed(files))
-            continue
-        for extracted in batch.statements:
-            known = _update_known(known, extracted.statement)
-        batches.append(batch)
+        if batch.mixes_files:
+            pending.extendleft(reversed(_halve_batch(segments)))
+        else:
+            batches.append(batch)
     return batches
 
 
@@ -76,14 +70,15 @@ async def _request(
     model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
 ) -> GroundedBatch:
     """Ask the LLM about one batch of segments, and check its claims against their text."""
-    request = "\n".join(_render_request(segments, author, known))
+    shown = [] if segments[0].parent.source.is_imported else _select_known(known, segments)
+    request = "\n".join(_render_request(segments, author, shown))
     messages = compose_prompt(_build_instructions(segments, request), request)
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
         """Turn the LLM's claims into statements. Raises ValueError if a quote, value or reference is wrong."""
         zone = ZoneInfo(author.timezone)
         projects = [id for id, _ in author.projects]
-        batch = GroundedBatch(segments, known, zone, projects, mixes_files=response.files_conflict)
+        batch = GroundedBatch(segments, shown, zone, projects, known)
         batch.add_claims(response.statements)
         return batch
 
@@ -118,7 +113,7 @@ def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list
     for index, source in enumerate(texts):
         start, end = source.part or (0, len(source.text))
         whole = Segment(IndexedText(index, source, author), start, end)
-        limit = MAX_HISTORY_BATCH_CHARS if source.ahead_of_history or source.part else MAX_BATCH_CHARS
+        limit = MAX_HISTORY_BATCH_CHARS if source.is_imported else MAX_BATCH_CHARS
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
@@ -146,20 +141,8 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
     yield Segment(parent, start, end)
 
 
-def _split_by_file(segments: Sequence[Segment]) -> list[list[Segment]]:
-    """Split a batch between its files: one by one if they are few, and otherwise into two halves.
-
-    Halving keeps one conflict from costing a request for each of many files.
-    """
-    files = [list(group) for _, group in groupby(segments, lambda segment: segment.parent.source.file)]
-    if len(files) <= _FEW_FILES:
-        return files
-    middle = sum(map(len, files[: len(files) // 2]))
-    return [list(segments[:middle]), list(segments[middle:])]
-
-
 def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:
-    """Split a batch that is too large into two halves, or its only segment into shorter ones."""
+    """Split a batch into two halves, or its only segment into shorter ones."""
     if middle := len(segments) // 2:
         return [segments[:middle], segments[middle:]]
     return [[part] for part in _split_segment(segments[0], len(segments[0].text) * 2 // 3)]
@@ -183,26 +166,6 @@ def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> li
     return sorted(safe, key=lambda entry: entry.stated_at)
 
 
-def _update_known(known: Sequence[Statement], new: Statement) -> list[Statement]:
-    """Return the known entries without those that `new` replaces, and with `new` unless it only ends something.
-
-    A temporary or future statement, or one for fewer occasions, stands beside the lasting one.
-    """
-    takes_over = not (new.is_temporary or new.begins_later)
-
-    def is_ended(old: Statement) -> bool:
-        """Return whether `new` replaces an entry: it has or supersedes its key, is no older, and covers its scope.
-
-        A temporary, future or weaker statement replaces nothing.
-        """
-        if old.key not in (new.key, *new.supersedes) or new.softens(old) or new.yields_to(old):
-            return False
-        return old.stated_at <= new.stated_at and new.scope.covers(old.scope) and takes_over
-
-    kept = [entry for entry in known if not is_ended(entry)]
-    return kept if new.is_ending else [*kept, new]
-
-
 def _build_instructions(segments: Sequence[Segment], request: str) -> str:
     """Build the system prompt for a request.
 
@@ -212,7 +175,6 @@ def _build_instructions(segments: Sequence[Segment], request: str) -> str:
     notes = {
         KNOWN_ENTRIES_NOTE: "<known>" in request,
         CONTEXT_NOTE: "<context>" in request or "<question>" in request,
-        AHEAD_OF_HISTORY_NOTE: sources[0].ahead_of_history,
         UNDATED_NOTE: any(source.dated_by == "upload" for source in sources),
         SEPARATE_FILES_NOTE: "<file/>" in request,
     }
@@ -245,7 +207,7 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
             yield _wrap("source", kind)
 
         day = _render_date(source, zone)
-        is_repeated = source.ahead_of_history and day == previous_day
+        is_repeated = source.is_imported and day == previous_day
         previous_day = day
         yield from _render_segment(segment, f' n="{number}"' + ("" if is_repeated else day))
 
@@ -255,7 +217,7 @@ def _render_date(source: SourceText, zone: ZoneInfo) -> str:
     at = source.written_at.astimezone(zone)
     if source.dated_by == "upload":
         return f' written="unknown" uploaded="{at:%Y-%m}"'
-    if source.dated_by == "message" and (source.to_twin or not source.ahead_of_history):
+    if source.dated_by == "message" and not source.is_imported:
         return f' written="{at:%a %Y-%m-%d %H:%M}"'
     return f' written="{at:%a %Y-%m-%d}"'
 

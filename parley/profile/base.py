@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
-from typing import ClassVar, Literal, NamedTuple, Self, override
+from typing import Annotated, ClassVar, Literal, NamedTuple, Self, override
 
-from pydantic import AliasChoices, Field, JsonValue
+from pydantic import AliasChoices, BeforeValidator, Field, JsonValue
 
 from parley.attributes import LimitStatus
 from parley.options import Candidate
@@ -221,7 +221,6 @@ class More(Value):
 
     n: int | None = Field(default=None, description="The number of its text, if another text also has the quote")
     replaces: tuple[int, ...] = Field(default=(), description="Known entries it ends, corrects or stands in for")
-    replaced_by: int | None = Field(default=None, description="A newer known entry that has ended this")
     written: str | None = Field(default=None, description="The date of its diary entry, if not that of the text")
     since: str | None = Field(default=None, description="Its first day, or local day and time, if stated")
     until: str | None = Field(default=None, description="Its last day, or local day and time, if stated")
@@ -242,6 +241,7 @@ class ExtractedClaim(Value):
     quote: str
     audience: Audience | None = None
     wording: str | None = None
+    area: Annotated[str, BeforeValidator(str)] = ""  # An answer is not wrong for an unknown category.
     private: bool = Field(default=False, validation_alias=_PRIVACY_MARKS)
     more: More = Field(default_factory=More)
 

@@ -49,7 +49,8 @@ class SourceText(Value):
         is_description: The author typed it to tell their twin about themselves, so "Vegan." means that they are.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
-        ahead_of_history: Older texts are extracted later, so this one may end something that is not known yet.
+        is_imported: It is from a file. An LLM reads it without the profile, and its entries are consolidated later.
+        ahead_of_history: Older texts are read later, so offline rules keep a denial that ends nothing yet.
         states_nothing: An LLM has read it and found no statement, so it is extracted only if it names an allergy.
         file: The number of its file, if several are read together. Each must keep its statements without the others.
     """
@@ -68,6 +69,7 @@ class SourceText(Value):
     is_description: bool = False
     to_twin: bool = False
     to_assistant: bool = False
+    is_imported: bool = False
     ahead_of_history: bool = False
     states_nothing: bool = False
     file: int = 0
@@ -145,7 +147,7 @@ class PreferenceExtractor(Protocol):
         Args:
             texts: Texts of any length, oldest first.
             author: Whose statements to find.
-            known: The author's current entries, which new statements may supersede.
+            known: The author's current entries, which new statements may supersede, unless an LLM imports them.
 
         Raises:
             LlmError: The LLM has failed.

@@ -49,7 +49,7 @@ _EMBEDDING_S_PER_ITEM = 0.004
 _LLM_S_PER_CHAR = 1e-3
 _OFFLINE_S_PER_CHAR = 1e-5
 _CHARS_PER_TOKEN = 4
-_PROFILE_CHARS = 2_000
+_CONSOLIDATION_PER_CHAR = 0.25
 _OUTPUT_PER_CHAR = 0.15
 _OUTPUT_CHARS_PER_REQUEST = 400
 
@@ -277,8 +277,8 @@ def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
     chars = sum(file.chars for file in files)
     batches = (file.chars / (MAX_HISTORY_BATCH_CHARS if file.is_bulk else MAX_BATCH_CHARS) for file in files)
     requests = math.ceil(sum(batches))
-    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content) + _PROFILE_CHARS
-    read = (chars + requests * overhead) / _CHARS_PER_TOKEN
+    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content)
+    read = (chars * (1 + _CONSOLIDATION_PER_CHAR) + requests * overhead) / _CHARS_PER_TOKEN
     written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN
     return Cost(tokens_read=int(read * share), tokens_written=int(written * share))
 

@@ -86,7 +86,7 @@ class FileReader:
 
         The upload of the newest text shows the cost and any caution.
         """
-        fold, texts = await self._load(batch)
+        texts = await self._load(batch)
         if not texts:
             return
 
@@ -94,19 +94,18 @@ class FileReader:
         if is_bulk and self._has_llm:  # It takes long, and a worker can find its named entities meanwhile.
             await self._adapters.names.schedule(self._author.uid)
 
-        newest = max(text.source.written_at for text in texts)
-        is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
-        sources = [source.replace(ahead_of_history=is_ahead) for source in self._list_sources(texts)]
-        index = StatementIndex(fold.statements)
-        read_before = {id for text in texts for id in text.select_own(index)}
+        sources = list(self._list_sources(texts))
         projects = await self._adapters.registry.list_person_projects(self._author.uid)
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
 
         with bind_scope(transaction=texts[-1].stored.transaction_id):
             if twin:
-                known = await twin.call(TwinMemory.list_current_entries, read_before)
+                known = await twin.call(TwinMemory.list_adjusted_entries)
                 extraction = await self._extractor.extract(sources, author, known)
             else:
+                newest = max(source.written_at for source in sources)
+                is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
+                sources = [source.replace(ahead_of_history=is_ahead) for source in sources]
                 extraction = await read_offline(sources, author, self._history, self._fold_entries)
 
         if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
@@ -116,20 +115,19 @@ class FileReader:
 
     async def set_aside(self, failed: Sequence[QueuedText]) -> None:
         """Put texts of one file on the person's list of unread text."""
-        _, texts = await self._load(failed)
+        texts = await self._load(failed)
         extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
         await self._commit(failed, texts, extraction, "failed")
 
-    async def _load(self, batch: Sequence[QueuedText]) -> tuple[ProfileFold, list[StoredText]]:
-        """Load a batch's texts from the journal, with the profile that bears on them. Mark those gone as replaced."""
+    async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
+        """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
         files = {queued.sha256 for queued in batch if queued.sha256}
         events = await self._history.read_claims(files=files, keys=await self._queue.list_keys(ids))
-        fold = self._fold(events)
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
-        return fold, texts
+        return texts
 
     def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
         """Yield each text as the extractor's input, with its project and a number for its file."""
@@ -137,7 +135,7 @@ class FileReader:
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
             number = numbers.setdefault(text.sha256, len(numbers))
-            yield source.replace(file=number, project=text.stored.event.project)
+            yield source.replace(is_imported=True, file=number, project=text.stored.event.project)
 
     def _fold_entries(self, _: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
         """Return the current entries that these events give."""

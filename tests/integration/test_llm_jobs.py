@@ -103,16 +103,6 @@ async def test_each_person_has_one_request_and_waits_for_nobody(rig: JobRig) -> 
         assert await rig.adapters.originals.read_text(statement.span.document) == statement.quote.encode()
 
 
-async def test_conflicting_files_are_read_in_turn_and_see_each_other(rig: JobRig) -> None:
-    async def object_to_several(prompt: str) -> dict[str, Any]:
-        return {"statements": [], "files_conflict": True} if "<file/>" in prompt else await find_allergies(prompt)
-
-    rig.answer = object_to_several
-    assert await rig.run(await rig.upload("torn", *NOTES[:2]))
-    assert ["<known>" in prompt for prompt in rig.prompts] == [False, False, True]
-    assert len(await load_statements(rig.harness, "torn")) == 2
-
-
 async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig: JobRig) -> None:
     [file] = await rig.upload("long", ("\n\n" + "The shed is green. " * 80 + "\n\n").join(NOTES))
     answered = list[str]()

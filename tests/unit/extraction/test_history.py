@@ -14,7 +14,7 @@ CONSTRAINT = "Great film! By the way, I can't do stairs."
 async def test_history_states_each_date_once() -> None:
     model = ScriptedExtraction()
     times = [datetime(2026, 5, day, tzinfo=UTC) for day in (1, 1, 2)]
-    texts = [SourceText(text="Hello.", written_at=at, ahead_of_history=True) for at in times]
+    texts = [SourceText(text="Hello.", written_at=at, is_imported=True) for at in times]
     await extract_batches(model, texts, Author(uid="ana", name="Ana"))
     assert ["written=" in line for line in model.prompts[0].splitlines()[1:]] == [True, False, True]
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
-from unittest.mock import AsyncMock
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -17,10 +16,9 @@ from actors.profile.validity import resolve_entries
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, extract_in_isolation
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, extract_batches
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.parser import parse_answer
-from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, Offer, TextLimit
 from parley.profile.entries import ProfileEntry
@@ -272,23 +270,17 @@ async def test_statement_replaces_an_entry_unless_that_is_provably_newer(
     assert (KARTING in list_current(extraction, known)) is survives
 
 
-@pytest.mark.parametrize("newer", [GAVE_UP, Preference(subject="karting", score=-1)])
-@pytest.mark.parametrize(("age_days", "dated_by"), [(300, "header"), (0, "upload")])
-async def test_older_file_does_not_revive_what_has_ended(newer: ProfileValue, age_days: int, dated_by: str) -> None:
-    known = make_entry(newer, stated_at=NOW - timedelta(days=9), valid_from=NOW - timedelta(days=9))
-    old = source("Karting!", written_at=NOW - timedelta(days=age_days), dated_by=dated_by)
-    extraction = await extract(old, claim("like", "Karting", "karting", more={"replaced_by": 1}), known=[known])
-    assert (list_values(extraction), list_current(extraction, known)) == ([KARTING], [newer])
+async def test_an_import_is_read_without_the_profile_or_earlier_results() -> None:
+    model = ScriptedExtraction([claim("diet", "Plants only", "vegan")])
+    diary = source(f"Plants only.{FILLER * 4}Steak again.", is_imported=True)
+    await build_extractor(model).extract([diary], ANA, [make_entry(KARTING)])
+    assert ["<known>" in prompt for prompt in model.prompts] == [False, False]
 
 
-async def test_end_of_a_long_file_supersedes_its_beginning() -> None:
-    model = ScriptedExtraction(
-        [claim("diet", "Plants only", "vegan")], [claim("fact", "Steak again", "Eats meat", more={"replaces": [1]})]
-    )
-    extraction = await build_extractor(model).extract(
-        [source(f"Plants only.{FILLER}Steak again.", dated_by="header")], ANA
-    )
-    assert list_current(extraction) == [PersonalFact(text="Eats meat")]
+@pytest.mark.parametrize(("area", "category"), [("Travel", "travel"), ("motors", None), (["work", "home"], None)])
+async def test_a_statement_is_filed_only_under_a_known_category(area: object, category: str | None) -> None:
+    [found] = (await extract("Karting!", claim("like", "Karting", "karting", area=area))).statements
+    assert found.statement.filed_under == category
 
 
 async def test_huge_profile_is_cut_to_constraints_and_related_entries() -> None:
@@ -355,7 +347,8 @@ async def test_allergy_added_by_the_tables_is_as_secret_as_the_llm_found_its_sen
 @pytest.mark.parametrize("is_secret", [True, False])
 async def test_a_repetition_is_as_secret_as_the_known_entry(is_secret: bool) -> None:
     known = make_entry(KARTING).replace(private=is_secret, confidential=is_secret)
-    [found] = (await extract("Karting is fun.", claim("like", "Karting", "karting"), known=[known])).statements
+    diary = source("Karting is fun.", is_imported=True)
+    [found] = (await extract(diary, claim("like", "Karting", "karting"), known=[known])).statements
     assert found.statement.confidential == is_secret
 
 
@@ -411,24 +404,6 @@ async def test_llm_cannot_end_an_undated_allergy_with_an_older_text() -> None:
     assert allergy in list_current(
         await extract(source("Outgrown.", written_at=then), ending, known=[undated]), undated
     )
-
-    dated = make_entry(PersonalFact(text="Has no allergy"), stated_at=then, valid_from=then)
-    ended = claim("allergy", "Celery", "celery", more={"replaced_by": 1})
-    assert allergy in list_current(await extract(source("Celery!", dated_by="upload"), ended, known=[dated]), dated)
-
-
-async def test_one_conflict_does_not_cost_a_request_for_each_file() -> None:
-    def answer(messages: list[ChatMessage], schema: object) -> str:
-        has_both = "Note 3." in messages[1].content and "Note 9." in messages[1].content
-        return json.dumps({"statements": [], "files_conflict": has_both})
-
-    model = AsyncMock()
-    now = datetime(2026, 3, 2, tzinfo=UTC)
-    model.complete.side_effect = answer
-    texts = [SourceText(text=f"Note {file}.", written_at=now, file=file) for file in range(32)]
-    batches = await extract_batches(model, texts, Author(uid="ana", name="Ana"), ())
-    assert [len(batch.segments) for batch in batches] == [8, 8, 16]
-    assert model.complete.call_count == 5
 
 
 @pytest.mark.parametrize(

@@ -97,13 +97,6 @@ async def test_a_period_can_end_at_a_time_of_day() -> None:
     assert (statement.valid_from, statement.valid_until) == (NOW, NOW + timedelta(hours=3))
 
 
-@pytest.mark.parametrize("fields", [{"scope": Scope(project="j")}, {"valid_until": NOW + timedelta(days=9)}])
-async def test_a_newer_stand_in_does_not_end_an_older_text(fields: dict[str, object]) -> None:
-    old = CHAT.replace(written_at=NOW - timedelta(days=9))
-    newer = make_entry(Capacity(amount=1), **fields)
-    assert (await read_claim(old, "capacity", newer, amount=9, more={"replaced_by": 1})).valid_until is None
-
-
 async def test_the_llm_sees_the_project_and_known_entries_side_by_side() -> None:
     lasting = make_entry(Capacity(amount=9))
     model = ScriptedExtraction()

@@ -147,6 +147,7 @@ async def test_imported_entries_vote_at_once_and_are_spoken_once_consolidated(an
 
     policy = await ana.load_policy()
     offline = DisclosurePolicy(ana.memory.fold, PROJECT.id, releases_all=True)
+    assert "chess" not in ana.llm.extractions[0]
     assert len(policy.profile.current) == 3
     assert [entry.wording for entry in policy.list_sayable()] == ["I like chess."]
     assert [entry.wording for entry in policy.list_entries("mediator")] == ["I am allergic to celery."]
