@@ -15,7 +15,14 @@ from pydantic import Field
 
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
 from actors.chat.prompts import COMMAND_PROMPT, SELECTION_PROMPT
-from actors.chat.rendering import EvidenceItem, build_messages, describe_command_state, encode_line, select_evidence
+from actors.chat.rendering import (
+    EvidenceItem,
+    build_messages,
+    describe_command_state,
+    encode_line,
+    fit_history,
+    select_evidence,
+)
 from actors.chat.tool_calls import run_tool_round
 from actors.chat.workspace import join_results
 from actors.profile.citations import introduce_author
@@ -29,6 +36,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
 from parley.text.quotation import QUOTATION, quote_text, remove_quotations
+from parley.text.sentences import has_question_mark
 from parley.text.words import normalise_text
 
 _MAX_CANDIDATES = 150
@@ -74,7 +82,7 @@ class LlmAnswerGenerator:
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Stream an answer to `sink` and return it with checked citations, or return the owner's command.
 
-        A prompt that is too large for the model is sent again with half the evidence.
+        A prompt that is too large for the model is sent again with half the evidence and conversation.
         """
         tokens = self._evidence_tokens
         while True:
@@ -87,6 +95,7 @@ class LlmAnswerGenerator:
 
     async def _answer_within(self, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
         """Answer within a budget of evidence, reading a command or running tools whenever the LLM asks for that."""
+        request = replace(request, history=fit_history(request.history, evidence_tokens))
         rounds = 0
         while True:
             output = await self._stream(request, evidence_tokens, sink)
@@ -219,7 +228,7 @@ class _CheckedOutput:
     def build_reply(self) -> Reply:
         """Build the reply from the finished output: its text, its citations and what its tags say of the message."""
         is_supported = self._cited or self._request.results or self.tags & {"unknown", "chat", "no statement"}
-        is_unsupported = not is_supported and "?" not in self._request.message
+        is_unsupported = not is_supported and not has_question_mark(self._request.message)
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
 

@@ -46,7 +46,8 @@ asks nothing, reply with that tag alone. If it tells you nothing at all, end wit
 The application then reports what it recorded. Never say yourself that anything was noted, changed, forgotten, \
 sent or booked.
 If they ask you to interview them, or are answering your interview, always reply with one short question about \
-something that neither the evidence nor the conversation tells you: first their limits (food, access, times, money), \
+something that neither the evidence nor the conversation tells you, and that they have not declined: \
+first their limits (food, access, times, money), \
 then what they value in group decisions, and why. Tag it [chat], and also [statement] after an answer. \
 Keep to five minutes. Stop when they want to, or when nothing useful is left to ask, and then tell them to \
 check their profile."""

@@ -3,6 +3,7 @@
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import dropwhile
 from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage
@@ -119,10 +120,22 @@ def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -
         yield OMITTED_LIMITS_NOTE
 
 
+def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[ChatMessage]:
+    """Return the latest turns that fit into half as many tokens as the evidence gets. A long one is shortened."""
+    tokens = evidence_tokens // 2
+    fitting: list[ChatMessage] = []
+    for turn in reversed(history):
+        content = turn.content[:_MAX_TEXT_CHARS]
+        tokens -= _ID_TOKENS + len(content.encode()) // _BYTES_PER_TOKEN
+        if tokens < 0:
+            break
+        fitting.append(ChatMessage(role=turn.role, content=content))
+    return list(dropwhile(lambda turn: turn.role != "user", reversed(fitting)))  # Some servers insist on that start.
+
+
 def list_turns(request: AnswerRequest) -> list[ChatMessage]:
-    """Return the session's last messages, shortened, and then the new one."""
-    history = (ChatMessage(role=turn.role, content=turn.content[:_MAX_TEXT_CHARS]) for turn in request.history)
-    return [*history, ChatMessage(role="user", content=request.message)]
+    """Return the conversation so far, and then the new message."""
+    return [*request.history, ChatMessage(role="user", content=request.message)]
 
 
 def describe_command_state(request: AnswerRequest) -> str:

@@ -33,7 +33,8 @@ log = logging.getLogger(__name__)
 MAX_MEMORIES = 30
 """On unseen questions, the best 5 memories hold the answer 68 % of the time, 12 hold it 83 %, and 24 hold it 91 %."""
 
-_MAX_TURNS = 6
+_MAX_TURNS = 200  # The prompt takes as many of them as fit.
+_MAX_OFFLINE_TURNS = 6
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
@@ -236,11 +237,12 @@ class Retrieval:
         return {project.id: project.title for project in projects}
 
     async def load_turns(self, request: RetrievalRequest) -> list[StoredEvent[ChatTurn]]:
-        """Return the sender's last six turns in the session, oldest first. The message itself is not among them."""
-        turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS + 1)
+        """Return the sender's latest turns in the session, oldest first. The message itself is not among them."""
+        limit = _MAX_TURNS if request.wide else _MAX_OFFLINE_TURNS
+        turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, limit + 1)
         sent = {message.message_id for message in select_events(turns, MessageSent) if message.sender == request.asker}
         earlier = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
-        return earlier[-_MAX_TURNS:]
+        return earlier[-limit:]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them."""

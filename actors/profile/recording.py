@@ -5,9 +5,9 @@ are appended in one commit, so a crash can repeat the extractor's work but never
 """
 
 from collections.abc import Collection, Sequence
-from functools import partial
 
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.chat_context import ChatContext
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
@@ -19,18 +19,15 @@ from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.identity import derive_event_id, new_transaction, twin_address
-from parley.journal import NewEvent, StoredEvent, select
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.profile.plain_views import widen_plain_view
 from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
-from parley.text.credentials import has_credentials
-from parley.text.quotation import remove_quotations, split_quotable
 
 _CONTEXT_TURNS = 6
-_CONTEXT_CHARS = 600
 _POSTS_PER_COMMIT = 100
 _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
 _SET_ASIDE = ":set-aside"  # in keys, which leaves the usual ones to a redrive
@@ -84,10 +81,15 @@ class Recorder:
 
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
         sources = await self._build_sources(pending)
-        sources = [text.replace(states_nothing=states_nothing and not text.question) for text in sources]
+        sources = [text.replace(states_nothing=states_nothing) for text in sources]
         costs: list[Cost] = []
         with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
-            extraction = await self._extractor.extract(sources, author, known)
+            if self._dependencies.model and isinstance(first.event, MessageSent):
+                turns = await self._find_earlier_turns(first.event.session_id, first.version)
+                context = ChatContext(author, turns, self._fold.state.silenced)
+                extraction = await context.extract(self._extractor, sources[0], known)
+            else:
+                extraction = await self._extractor.extract(sources, author, known)
 
         events: list[NewEvent] = []
         if extraction.unread and not isinstance(first.event, MessageSent):  # The chat may yet handle it as a request.
@@ -226,46 +228,31 @@ class Recorder:
         )
 
     async def _build_source(self, pending: StoredEvent, event: MessageSent | ChoiceMade) -> SourceText:
-        """Build the extractor's input for a choice's reason, or for a chat message with its earlier turns."""
+        """Build the extractor's input for a choice's reason, or for a chat message."""
         if isinstance(event, ChoiceMade):
             choice = event.decision.replace(why="").description
             return SourceText(
                 text=event.own_words, written_at=event.decision.at, context=f"{self._person.name}: {choice}"
             )
 
-        turns = await self._find_earlier_turns(event.session_id, pending.version)
-        own = (turn for turn in turns if turn.event.role == "person")  # The twin's answers may quote a room.
-        lines = (f"{self._person.name}: {' '.join(turn.event.content.split())}" for turn in own)
         is_importing = self._dependencies.is_importing
         return SourceText(
             text=event.content,
             project=event.project,
             kind="a private chat with their twin, which speaks for them in groups",
             written_at=pending.occurred_at,
-            question=_find_open_question(turns),
-            context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
             is_description=True,
             to_twin=True,
             ahead_of_history=self._fold.state.has_deferred_items and await is_importing(self._person.uid),
         )
 
-    async def _find_earlier_turns(self, session_id: str, version: int) -> list[StoredEvent[ChatTurn]]:
-        """Return a session's last six turns before a journal version, without what was forgotten."""
-        read = partial(self._journal.read_turns, self._person.uid, session_id)
-        has_gaps = self._fold.state.forgotten or self._fold.state.silenced
-        turns = [] if has_gaps else await read(_CONTEXT_TURNS + 1)
-        if has_gaps or any(turn.version > version for turn in turns):
-            turns = await read(_SEARCHED_TURNS)
+    async def _find_earlier_turns(self, session_id: str, version: int) -> list[ChatTurn]:
+        """Return the person's last six turns with their twin before a journal version, without what was forgotten."""
+        turns = await self._journal.read_turns(self._person.uid, session_id, _SEARCHED_TURNS)
+        own = {message.message_id for message in select_events(turns, MessageSent) if message.role == "person"}
         kept = drop_forgotten_turns(turns, self._fold.state.forgotten, self._fold.state.silenced)
-        return [turn for turn in kept if turn.version < version][-_CONTEXT_TURNS:]
-
-
-def _find_open_question(turns: Sequence[StoredEvent[ChatTurn]]) -> str:
-    """Return the twin's last question in the last turn, or an empty string. What it recorded may follow that."""
-    if not turns or turns[-1].event.role != "twin":
-        return ""
-    sentences = [sentence.strip() for sentence in split_quotable(remove_quotations(turns[-1].event.content))]
-    return next((sentence for sentence in reversed(sentences) if sentence.endswith("?")), "")
+        earlier = [turn.event for turn in kept if turn.version < version and turn.event.message_id in own]
+        return earlier[-_CONTEXT_TURNS:]
 
 
 def _select_statements(extraction: Extraction, number: int) -> list[Statement]:

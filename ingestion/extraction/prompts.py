@@ -93,7 +93,9 @@ KNOWN_ENTRIES_NOTE = (
 
 CONTEXT_NOTE = (
     "\n\nA <question> is what the next text replies to, and <context> is what surrounds it: use both to understand the "
-    'text ("peanuts" after "What can\'t you eat?"; "sorry, jury duty" after "14 January?"), but never quote them.'
+    'text ("peanuts" after "What can\'t you eat?"; "sorry, jury duty" after "14 January?"), but never quote them. '
+    "Take from them only what the text points at: no other detail, reason or opinion of theirs belongs in a "
+    "statement or its wording."
 )
 """Follows the system prompt if a text comes with its context or the question that it answers."""
 

@@ -42,7 +42,7 @@ class SourceText(Value):
         part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
         written_at: The time that relative dates count from, unless it is only that of the upload.
         dated_by: Where `written_at` comes from.
-        question: What the text replies to: somebody else's previous message, or a question of the twin.
+        question: What the text replies to: somebody else's previous message, or the twin's last turn.
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         is_reply: Its source records what it replies to, so `question` is more than a guess.
         is_claimed: The author has confirmed that they wrote it, whatever name it bears.

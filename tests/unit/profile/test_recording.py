@@ -9,11 +9,9 @@ import pytest
 
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
-from parley.journal import NewEvent
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
 from parley.profile.food import Allergy
-from tests.fakes.events import make_chat_turn
 from tests.unit.actors.world import TwinWorld
 
 
@@ -92,22 +90,6 @@ async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: Scrip
     assert await (await world.twin("ana")).memory.has_waiting_text()
     extractor.crashes = False
     assert [entry.quote for entry in (await (await world.twin("ana")).memory.profile()).entries] == ["egg"]
-
-
-async def test_a_reply_is_read_with_its_question_and_only_the_persons_earlier_turns(
-    world: TwinWorld, extractor: ScriptedExtractor
-) -> None:
-    asked = make_chat_turn("Noted. Any allergies?", "twin", session_id="s")
-    await world.journal.append(
-        [NewEvent(stream="twin/ana", key="asked", occurred_at=world.clock.now(), event=asked)], "t"
-    )
-    await send(world, "egg")
-    await send(world, "kiwi")
-    await world.twin("ana")
-    assert [(source.question, source.context) for source in extractor.texts] == [
-        ("Any allergies?", ""),
-        ("", "Ana: egg"),
-    ]
 
 
 async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWorld) -> None:

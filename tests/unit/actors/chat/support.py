@@ -40,6 +40,16 @@ def read_items(prompt: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in prompt.splitlines() if line.startswith('{"id"')]
 
 
+def script_citation(answer: str, words: str) -> Script:
+    """Script an answer that cites the first item with these words."""
+
+    def cite(prompt: str) -> str:
+        item = next(item for item in read_items(prompt) if words in str(item))
+        return f"{answer} [{item['id']}] [no statement]"
+
+    return cite
+
+
 def script_command(action: str, quote: str, word: str, question: str = "") -> list[Script]:
     """Script the three calls of a command that selects the candidates containing `word`."""
 

@@ -1,11 +1,16 @@
 """What a chat leaves in memory, and what the next prompt is given besides memories."""
 
+from dataclasses import replace
 from datetime import timedelta
 
+from actors.chat.interface import discard_text
+from actors.chat.llm import LlmAnswerGenerator
+from parley.errors import LlmTooLarge
 from parley.events.chat import MessageSent
 from parley.identity import twin_address
 from parley.journal import select
-from tests.unit.actors.chat.support import ScriptedModel, make_world
+from parley.ports import ChatMessage
+from tests.unit.actors.chat.support import ScriptedModel, make_request, make_world
 
 
 async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transaction() -> None:
@@ -23,20 +28,20 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
     assert [fact.evidence_id for fact in world.graph.stored if fact.relation == "CHATTED"] == [str(sent.id)]
 
 
-async def test_the_prompt_ends_with_the_three_previous_exchanges() -> None:
-    """The prompt has six turns before the new message."""
-    world = make_world(model := ScriptedModel("No idea. [unknown]"))
-    await world.chat("ana", *(f"Where is stop {number}?" for number in range(5)))
+async def test_the_prompt_ends_with_the_whole_conversation() -> None:
+    world = make_world(model := ScriptedModel("Any allergies? [chat]", "What else? [chat]"))
+    await world.chat("ana", "Interview me.", "I would rather not say.", *["No idea."] * 8)
     turns = model.prompts[-1].rpartition("</evidence>\n")[2].splitlines()
-    assert turns == [
-        "Where is stop 1?",
-        "No idea.",
-        "Where is stop 2?",
-        "No idea.",
-        "Where is stop 3?",
-        "No idea.",
-        "Where is stop 4?",
-    ]
+    assert turns[:3] == ["Interview me.", "Any allergies?", "I would rather not say."]
+    assert len(turns) == 19
+
+
+async def test_a_conversation_that_is_too_long_for_the_model_loses_its_beginning() -> None:
+    model = ScriptedModel(LlmTooLarge("too long"), "No idea. [unknown]")
+    history = [ChatMessage(role="user", content=f"Stop {number}. {'Far. ' * 200}") for number in range(12)]
+    await LlmAnswerGenerator(model, 8_000).answer(replace(make_request("Where?"), history=history), discard_text)
+    assert ["Stop 0." in prompt for prompt in model.prompts] == [True, False]
+    assert "Stop 11." in model.prompts[-1]
 
 
 async def test_the_prompt_describes_how_the_person_writes() -> None:

@@ -1,0 +1,83 @@
+"""Read a chat message with the conversation before it, so that "I am allergic to that" means something.
+
+The twin's answers may repeat a secret, a diary or a room. They help to understand a reply, but what others hear of it
+is worded without the answers that cite anything.
+"""
+
+from collections.abc import Sequence
+
+from parley.events.chat import ChatTurn, MessageAnswered
+from parley.profile.claims import identify_claim
+from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, Extraction, PreferenceExtractor, SourceText
+from parley.profile.withheld import remove_withheld
+from parley.text.credentials import redact_credentials
+from parley.text.quotation import remove_quotations
+from parley.text.sentences import has_question_mark
+
+_MAX_TURN_CHARS = 2_000
+
+
+class ChatContext:
+    """The `turns` before a message, oldest first, and the fingerprints of the sentences that are `withheld` in them."""
+
+    def __init__(self, author: Author, turns: Sequence[ChatTurn], withheld: frozenset[str]) -> None:
+        self._author = author
+        self._turns = turns
+        self._withheld = withheld
+
+    async def extract(
+        self, extractor: PreferenceExtractor, message: SourceText, known: Sequence[ProfileEntry]
+    ) -> Extraction:
+        """Extract a message's statements, and keep back those that need an answer with citations. Raises LlmError.
+
+        After such an answer the message is read twice: without it for the wordings, and with it for the meaning.
+        """
+        whole = self._add_turns(message, self._turns)
+        if has_question_mark(remove_quotations(whole.question)):  # A bare "yes" can state a limit.
+            whole = whole.replace(states_nothing=False)
+
+        harmless = [turn for turn in self._turns if not _cites_evidence(turn)]
+        if len(harmless) == len(self._turns):
+            return await extractor.extract([whole], self._author, known)
+
+        first = await extractor.extract([self._add_turns(message, harmless)], self._author, known)
+        sayable = [found.statement for found in first.statements]
+
+        # The LLM names a repetition as it finds it among the known entries, so the two readings can be matched.
+        drafts = [ProfileEntry(id="", **dict(statement)) for statement in sayable if not statement.is_unread]
+        second = await extractor.extract([whole], self._author, [*known, *drafts])
+        statements = [found.replace(statement=_reword(found.statement, sayable)) for found in second.statements]
+        return second.replace(statements=statements)
+
+    def _add_turns(self, message: SourceText, shown: Sequence[ChatTurn]) -> SourceText:
+        """Give a message these turns as its context, and as its question the answer directly before it, if shown."""
+        question = ""
+        lines = []
+        for turn in shown:
+            words = redact_credentials(remove_withheld(turn.content, self._withheld)).split()
+            text = " ".join(words)[:_MAX_TURN_CHARS]
+            if turn.role != "twin":
+                lines.append(f"{self._author.name}: {text}")
+            elif turn is self._turns[-1]:
+                question = text
+            else:
+                lines.append(f"Their twin: {text}")
+        return message.replace(question=question, context="\n".join(lines))
+
+
+def _cites_evidence(turn: ChatTurn) -> bool:
+    """Return whether a turn is an answer that rests on more than what it has just recorded."""
+    if not isinstance(turn, MessageAnswered):
+        return False
+    recorded = {entry.id for entry in turn.answer.recorded}
+    return turn.answer.pick_list is not None or any(cited.id not in recorded for cited in turn.answer.evidence)
+
+
+def _reword(statement: Statement, sayable: Sequence[Statement]) -> Statement:
+    """Give a statement the words of the `sayable` one that makes the same claim. Without one, it is kept back."""
+    for other in sayable:
+        if identify_claim(other) == identify_claim(statement):
+            reworded = statement.replace(value=other.value, wording=other.wording)
+            return reworded.restrict(other.audience).inherit_privacy([other])
+    return statement.keep_back()

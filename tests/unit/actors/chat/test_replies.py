@@ -1,0 +1,97 @@
+"""A reply is read with the twin's words before it, which nobody else may hear."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from ingestion.extraction.job import build_extractor
+from parley.profile.entries import ProfileEntry
+from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, script_citation, script_command
+from tests.unit.actors.world import TwinWorld
+
+NOTHING = '{"statements": []}'
+SECRET = "The sesame bar is next to the clinic."
+
+
+def script_claim(needs: str, **claim: object) -> Script:
+    """Script an extractor that finds a claim if it is shown these words, and repeats any secret in its wording."""
+
+    def extract(prompt: str) -> str:
+        request = prompt.partition("<author zone")[2]
+        wording = SECRET if SECRET in request else "My own words."
+        statement = claim | {"audience": "group", "wording": wording}
+        return json.dumps({"statements": [statement]}) if needs in request else NOTHING
+
+    return extract
+
+
+async def reply(world: TwinWorld, message: str, extractor: ScriptedModel) -> list[ProfileEntry]:
+    world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
+    await world.chat("ana", message)
+    profile = await (await world.twin("ana")).memory.profile()
+    return [entry for entry in profile.current if entry.origin == "llm"]
+
+
+async def hear_secret(author: str) -> TwinWorld:
+    world = make_world(ScriptedModel(script_citation(SECRET, "clinic"), "[statement]"))
+    await world.upload(author, "notes.md", SECRET, shared=author != "ana")
+    await world.chat("ana", "Where is the bar?")
+    return world
+
+
+@pytest.mark.parametrize(
+    ("twin_says", "message", "needs"),
+    [
+        (["Try toasted sesame."], "Oh, I am allergic to that.", "sesame"),
+        (["你对什么食物过敏\uff1f"], "芝麻。", "过敏"),
+        (['Try "Sesame Crunch". Anything else?'], "That closes my throat.", "Sesame"),
+        (["Try toasted sesame.", "Or lemon."], "Your first idea closes my throat.", "sesame"),
+    ],
+)
+async def test_a_reply_is_read_with_the_twins_words(twin_says: list[str], message: str, needs: str) -> None:
+    world = make_world(ScriptedModel(*(f"{turn} [chat] [no statement]" for turn in twin_says), "[statement]"))
+    await world.chat("ana", *["Any idea?"] * len(twin_says))
+    extractor = ScriptedModel(script_claim(needs, kind="allergy", object="sesame", quote=message))
+    [entry] = await reply(world, message, extractor)
+    assert entry.describe() == "Allergic to sesame"
+    assert len(extractor.prompts) == 1
+
+
+async def test_the_twins_words_cannot_be_quoted() -> None:
+    world = make_world(ScriptedModel("Sesame closes my throat. [chat]", "[statement]"))
+    await world.chat("ana", "Any idea?")
+    claim = script_claim("Sesame", kind="allergy", object="sesame", quote="closes my throat")
+    assert not await reply(world, "Nonsense.", ScriptedModel(claim, NOTHING))
+
+
+@pytest.mark.parametrize("author", ["ana", "ben"])
+@pytest.mark.parametrize(("kind", "audience"), [("allergy", "mediator"), ("fact", "self")])
+async def test_what_needs_a_cited_answer_is_kept_back(author: str, kind: str, audience: str) -> None:
+    claim = script_claim("sesame", kind=kind, object="sesame", quote="Not for me")
+    [entry] = await reply(await hear_secret(author), "Not for me.", ScriptedModel(claim))
+    assert entry.audience == audience
+    assert "clinic" not in entry.wording
+
+
+async def test_what_stands_alone_is_worded_without_a_cited_answer() -> None:
+    claim = script_claim("car", kind="fact", object="Has a car", quote="have a car")
+    [entry] = await reply(await hear_secret("ben"), "I have a car.", ScriptedModel(claim))
+    assert (entry.audience, entry.wording) == ("group", "My own words.")
+
+
+async def test_an_answer_from_forgotten_words_is_no_context() -> None:
+    forget = script_command("forget", "Forget the bar", "clinic")
+    world = make_world(ScriptedModel(script_citation("By the clinic.", "clinic"), *forget, "[statement]"))
+    await world.upload("ana", "notes.md", SECRET, shared=False)
+    await world.chat("ana", "Where is the bar?")
+    await world.chat("ana", "Forget the bar", session="other")
+    await reply(world, "I like it there.", extractor := ScriptedModel(NOTHING))
+    assert "clinic" not in extractor.prompts[-1]
+
+
+async def test_an_answer_to_a_guest_is_no_context() -> None:
+    world = make_world(ScriptedModel("Do you mean karaoke? [chat]", "[statement]"))
+    await world.chat("ana", "Ask about singing.", asker="ben")
+    await reply(world, "Yes.", extractor := ScriptedModel(NOTHING))
+    assert "karaoke" not in extractor.prompts[-1]
