@@ -34,6 +34,7 @@ _VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_ballot, Twin.find_conflicts, Twi
 _WRITING_METHODS = (
     TwinMemory.observe,
     TwinMemory.repair_projections,
+    TwinMemory.restore_linked_ends,
     ProfileEditor.change_disclosure,
     ProfileEditor.change_release,
     ProfileEditor.save_form,
@@ -173,3 +174,4 @@ class TwinHandle:
     propose_days = Forwarded(Twin.propose_days)
     cast_ballot = Forwarded(Twin.cast_ballot)
     observe = Forwarded(TwinMemory.observe)
+    restore_linked_ends = Forwarded(TwinMemory.restore_linked_ends)

@@ -136,6 +136,7 @@ class RemoteGraph(_RemoteStore[FactGraph]):
     """A `FactGraph` that forwards to the twin hosts."""
 
     retract = Forwarded(FactGraph.retract)
+    set_linked_ends = Forwarded(FactGraph.set_linked_ends)
     delete_entity = Forwarded(FactGraph.delete_entity)
     cypher = Forwarded(FactGraph.cypher)
     list_facts = Forwarded(FactGraph.list_facts)

@@ -20,6 +20,7 @@ from actors.profile.memories import (
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections, write_projections
 from actors.selection import EntrySelector
+from graph.ontology import twin
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided
@@ -29,6 +30,7 @@ from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
+from parley.profile.history import find_linked_ends
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
@@ -71,6 +73,7 @@ class TwinMemory:
         self._snapshot_position = 0  # the last journal version in the stored snapshot
         self._skipped_to = 0  # Events up to this version came in a snapshot, so `unprojected` may lack them.
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
+        self._linked: list[ProfileEntry] | None = None  # the linked entries as the graph has them, if that is known
 
         self._read_lock = asyncio.Lock()
         self._extraction_lock = asyncio.Lock()
@@ -375,6 +378,7 @@ class TwinMemory:
 
         async with self._projection_lock:
             await self._project_pending_events()
+            await self._project_links()
             await self._update_profile_memories()
             await self._save_snapshot_if_due()
 
@@ -422,12 +426,40 @@ class TwinMemory:
         self._projected_to = reached
         self.unprojected = [stored for stored in self.unprojected if stored.version > reached]
 
+    async def _project_links(self) -> None:
+        """Tell the graph when linked views ended, if any has changed. All events must have been projected.
+
+        What a link does depends on later events too, so it is read from the profile and not from its own event.
+        """
+        profile = self.fold.profile
+        linked = [entry for entry in profile.entries if entry.links]
+        if linked == self._linked:
+            return
+
+        uid = self.principal.uid
+        source = twin(uid, self.principal.name)
+        self._linked = None
+        try:
+            await self._dependencies.graph.set_linked_ends(person_group(uid), source, find_linked_ends(profile))
+        except RetrievalError as error:
+            raise SyncError(f"the graph of {self._stream} cannot be written: {error}", retryable=True) from error
+        self._linked = linked
+
+    async def restore_linked_ends(self) -> None:
+        """Write again when linked views ended, after the graph's facts were restored from their events."""
+        async with self._projection_lock:
+            self._linked = None
+            if self._projected_to >= self.fold.position:  # Otherwise `observe` is still to come.
+                await self._project_links()
+
     async def repair_projections(self) -> bool:
         """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
         async with self._projection_lock:
-            return await repair_projections(
+            is_consistent = await repair_projections(
                 self.principal.uid, self.principal.name, self._dependencies, self.fence, self._projected_to
             )
+        await self.restore_linked_ends()
+        return is_consistent
 
     async def _update_profile_memories(self) -> None:
         """Bring the memories of the person's writing style and of their values up to date."""

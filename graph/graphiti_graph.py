@@ -110,6 +110,16 @@ class GraphitiGraph:
             return 0
         return await self._run(lambda: self._retract(validate_group(group), list(evidence_ids)))
 
+    async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
+        """End facts that no later one in their slot ends. Those that only an earlier call ended hold again.
+
+        Args:
+            group: The graph partition of a person, such as "person-ana".
+            source: The node from which the facts start.
+            ends: The latest time until which each event's facts hold, by its journal ID.
+        """
+        await self._run(lambda: self._set_linked_ends(validate_group(group), source, ends))
+
     async def list_facts(self, group: str, at: datetime, *, slot: tuple[Entity, str, str] | None = None) -> list[Fact]:
         """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
 
@@ -307,6 +317,26 @@ class GraphitiGraph:
             await self._invalidate_superseded(group, intervals)
             return len(intervals)
 
+    async def _set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
+        """Write the linked ends that differ from the stored ones, each together with the end time that follows."""
+        async with self._write_locks[group]:
+            if not await self._check_group(group):
+                return
+
+            keys = [rows.derive_event_key(group, id) for id in ends]
+            params = {"source": rows.derive_entity_id(group, source), "keys": keys}
+            changed: dict[str, FactInterval] = {}
+            for row in await self._database.read(group, queries.LINKED_FACTS, params):
+                interval = rows.parse_interval(row)
+                end = ends.get(interval.evidence_id)
+                if end != interval.linked_end:
+                    changed[interval.id] = interval._replace(linked_end=end.astimezone(UTC) if end else None)
+
+            stored = await self._load_slots(group, list(changed.values()))
+            end_times = compute_end_times(changed.get(id, fact.interval) for id, fact in stored.items())
+            ended = [interval._replace(invalid_at=end_times[id]) for id, interval in changed.items()]
+            await self._write_ends(group, ended)
+
     async def _create_group(self, group: str) -> None:
         """Create a group's indices and record its embedder, unless the group exists."""
         if not await self._check_group(group):
@@ -403,13 +433,18 @@ class GraphitiGraph:
         This repeats until nothing changes: concurrent writers may miss each other's facts, but the last reads them all.
         """
         while changed := rows.correct_end_times((await self._load_slots(group, intervals)).values()):
-            by_relation: dict[Relation, list[dict[str, Any]]] = {}
-            for interval in changed:
-                row = {"id": interval.id, "invalid_at": interval.invalid_at}
-                row["expired_at"] = self._clock.now() if interval.invalid_at else None
-                by_relation.setdefault(Relation(interval.relation), []).append(row)
-            for relation, batch in by_relation.items():
-                await self._database.write(group, queries.build_invalidation_query(relation), {"ends": batch})
+            await self._write_ends(group, changed)
+
+    async def _write_ends(self, group: str, intervals: Sequence[FactInterval]) -> None:
+        """Store the end times of these facts."""
+        by_relation: dict[Relation, list[dict[str, Any]]] = {}
+        for interval in intervals:
+            row = {"id": interval.id, "invalid_at": interval.invalid_at, "linked_end": interval.linked_end}
+            row["expired_at"] = self._clock.now() if interval.invalid_at else None
+            by_relation.setdefault(Relation(interval.relation), []).append(row)
+
+        for relation, batch in by_relation.items():
+            await self._database.write(group, queries.build_invalidation_query(relation), {"ends": batch})
 
 
 def open_graph(

@@ -47,12 +47,19 @@ ENTITIES = "MATCH (n:Entity) WHERE n.uuid IN $ids " + ENTITY_COLUMNS
 _STORED_COLUMNS = """
 RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at,
-       e.fact AS text, e.attributes AS attributes, t.uuid AS target
+       e.linked_end AS linked_end, e.fact AS text, e.attributes AS attributes, t.uuid AS target
 """
 
 SLOT_FACTS = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.slot_id IN $slots" + _STORED_COLUMNS
 
 FACTS_BY_EVIDENCE = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.event_key IN $keys" + _STORED_COLUMNS
+
+LINKED_FACTS = (
+    """
+MATCH (s:Entity {uuid: $source})-[e:RELATES_TO]->(t) WITH s, e, t
+WHERE e.linked_end IS NOT NULL OR e.event_key IN $keys"""
+    + _STORED_COLUMNS
+)
 
 # Not written by Parley, or changed since.
 _FOREIGN = "coalesce(e.event_key <> $group + '-' + e.episodes[0], true) OR e.uuid IS NULL OR e.valid_at IS NULL"
@@ -111,7 +118,8 @@ def build_invalidation_query(relation: Relation) -> str:
 UNWIND $ends AS over
 MATCH (s)-[e:RELATES_TO {{uuid: over.id}}]->(t) WITH over, s, e, t
 MATCH (s)-[r:{relation} {{uuid: over.id}}]->(t)
-SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = over.invalid_at
+SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = over.invalid_at,
+    e.linked_end = over.linked_end
 """
 
 

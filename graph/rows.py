@@ -32,6 +32,7 @@ class FactInterval(NamedTuple):
         source: The ID of its source node.
         stated_end: The end that the fact itself states, if any.
         invalid_at: Its stored end, which is earlier if it was superseded.
+        linked_end: The end that it was given from outside its slot, if any.
     """
 
     id: str
@@ -43,6 +44,7 @@ class FactInterval(NamedTuple):
     evidence_id: str
     stated_end: datetime | None
     invalid_at: datetime | None
+    linked_end: datetime | None = None
 
     @property
     def slot_key(self) -> Slot:
@@ -56,7 +58,7 @@ class FactInterval(NamedTuple):
 
 
 def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime | None]:
-    """Return when each fact ends, by ID: at its stated end or when the next in its slot begins, whichever is first.
+    """Return when each fact ends, by ID: the first of its stated end, its linked end and the next start in its slot.
 
     None means that it has no end. Input order does not matter.
     """
@@ -68,7 +70,7 @@ def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime |
     for chain in slots.values():
         chain.sort(key=lambda interval: (interval.valid_at, interval.priority))
         for interval, following in zip(chain, [*chain[1:], None], strict=True):
-            limits = [interval.stated_end, following.valid_at if following else None]
+            limits = [interval.stated_end, interval.linked_end, following.valid_at if following else None]
             end_times[interval.id] = min((limit for limit in limits if limit is not None), default=None)
     return end_times
 
@@ -130,6 +132,7 @@ def parse_interval(row: Row) -> FactInterval:
         evidence_id=row["episodes"][0],
         stated_end=parse_time(row["stated_end"]),
         invalid_at=parse_time(row["invalid_at"]),
+        linked_end=parse_time(row["linked_end"]),
     )
 
 

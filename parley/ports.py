@@ -1,6 +1,6 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
-from collections.abc import AsyncGenerator, Sequence
+from collections.abc import AsyncGenerator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any, Protocol, runtime_checkable
 
@@ -219,6 +219,15 @@ class FactGraph(Protocol):
             evidence_ids: The journal IDs of the events.
         """
 
+    async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
+        """End facts that no later one in their slot ends. Those that only an earlier call ended hold again.
+
+        Args:
+            group: The graph partition of a person, such as "person-ana".
+            source: The node from which the facts start.
+            ends: The latest time until which each event's facts hold, by its journal ID.
+        """
+
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
 
@@ -308,6 +317,9 @@ class Observer(Protocol):
         Raises:
             SyncError: The batch was not acknowledged and must be delivered again.
         """
+
+    async def restore_linked_ends(self) -> None:
+        """Write again when the person's linked views ended, after their facts were restored."""
 
 
 class Participant(Protocol):

@@ -106,7 +106,7 @@ class Discard:
         """Return no results, in place of a search of the graph."""
         return ()
 
-    put_facts = retract = save = load = publish = _drop
+    put_facts = set_linked_ends = retract = save = load = publish = _drop
     search = search_entities = _find
 
 

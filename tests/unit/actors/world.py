@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
 from actors.chat.decisions import FoundDecision
@@ -24,6 +24,7 @@ from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.decisions import Link, LinkedDecision, LogEntry
+from parley.events import JournalEvent
 from parley.events.project import NoteAdded
 from parley.identity import project_address, project_group
 from parley.issues.request import IssueRequest, OptionRequest
@@ -31,6 +32,7 @@ from parley.journal import NewEvent
 from parley.people import Project
 from parley.ports import ChatModel
 from parley.profile.extraction import Author
+from parley.profile.values import ProfileValue
 from parley.records import Entity, Fact
 from parley.text.quotation import name_or_default
 from scenarios.volatile_import import build_file_events
@@ -38,7 +40,9 @@ from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
 from tests.encoders import remembering_embedder
+from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
+from tests.profiles import make_entry
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 PROJECT = "trip"
@@ -60,6 +64,9 @@ class FakeGraph:
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         self.stored += facts
+
+    async def set_linked_ends(self, *_: object) -> None:
+        pass
 
     async def search(self, group: str, query: str, *, anchor: Entity | None, at: datetime, **_: int) -> list[Fact]:
         return [fact for fact in self.stored if fact.group == group][-12:]
@@ -137,6 +144,18 @@ class TwinWorld:
         await self.journal.append(events, name)
         if shared:
             await self.journal.append(build_shared_events(PROJECT, uid, events), "t")
+
+    async def append(self, event: JournalEvent) -> str:
+        """Journal an event for Ana, and return its ID."""
+        key = str(await self.journal.head("twin/ana"))
+        new = NewEvent(stream="twin/ana", key=key, occurred_at=NOW, event=event)
+        await self.journal.append([new], key)
+        return str(new.id)
+
+    async def add_entry(self, value: ProfileValue, year: int, **fields: object) -> str:
+        """Journal what Ana stated on the first of May of a year, and return its ID."""
+        at = datetime(year, 5, 1, tzinfo=UTC)
+        return await self.append(make_stated(make_entry(value, stated_at=at, valid_from=at, **fields)))
 
     async def add_context(self, text: str) -> None:
         """Add project context, as `POST /projects/{id}/context` does."""
