@@ -1,6 +1,7 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -39,7 +40,7 @@ from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer, PageLink
 from parley.commands import Command, find_named_secret
-from parley.errors import LlmUnavailable
+from parley.errors import LlmUnavailable, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
@@ -159,6 +160,10 @@ class TwinChat:
         else:
             found = Retrieved(turns=await self._retrieval.load_turns(search))
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
+
+        if search.cited:
+            with suppress(RetrievalError):  # The search has named what is unavailable.
+                await self._retrieval.add_cited(search, found)
 
         return _Exchange(message, search, found, self._build_toolbox(search, fresh), self._build_sink(sent), fold)
 
@@ -286,7 +291,8 @@ class TwinChat:
             projects = frozenset(ours & (theirs | parse_planner_projects(sent.sender)))
 
         wide = self._dependencies.model is not None
-        return RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide)
+        search = RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide)
+        return replace(search, cited=await self._retrieval.load_citations(search)) if wide else search
 
     async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
         """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""

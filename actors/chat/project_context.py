@@ -96,6 +96,10 @@ class SharedContext:
         found = await self._load(project, {id.partition(":")[0] for id in ids})
         return {post.id: post.text for text in found for post in _split_posts(text.stored)}
 
+    async def load_texts(self, project: str, ids: Collection[str]) -> list[Evidence]:
+        """Return the texts with these journal IDs, without what was withdrawn, replaced or withheld."""
+        return await self._cite_texts(await self._load(project, ids))
+
     async def _load(self, project: str, ids: Collection[str]) -> list[FoundText]:
         """Load a project's texts by their journal IDs."""
         return await self._find(TextQuery(project, "ids", len(ids), ids=list(ids))) if ids else []

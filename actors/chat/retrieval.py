@@ -5,7 +5,7 @@ import logging
 import time
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import accumulate, batched, islice
 from math import sumprod
@@ -16,13 +16,13 @@ from actors.chat.sayable import Sayable
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
-from memory.retrieval.namespace import MemoryQuery, Namespace
+from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
 from memory.retrieval.query import strip_names, to_first_person
 from parley.errors import RetrievalError
-from parley.events.chat import ChatTurn, MessageSent
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import Retracted
-from parley.identity import person_group, project_group
+from parley.identity import derive_id, person_group, project_group
 from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
@@ -34,7 +34,8 @@ MAX_MEMORIES = 30
 """On unseen questions, the best 5 memories hold the answer 68 % of the time, 12 hold it 83 %, and 24 hold it 91 %."""
 
 _MAX_TURNS = 200  # The prompt takes as many of them as fit.
-_MAX_OFFLINE_TURNS = 6
+_RECENT_TURNS = 6
+_MAX_NEAR_CITED = 8
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
@@ -55,6 +56,7 @@ class RetrievalRequest:
         projects: The projects that a guest shares with the owner. None for the owner.
         wide: Also retrieve the text around the best memories, which is everything if there is little, and votes.
         sayable: What the twin may tell a guest, beside the texts that those projects have anyway.
+        cited: What the last answer cited. It is fetched again, because the sender may no longer see all of it.
     """
 
     text: str
@@ -64,6 +66,7 @@ class RetrievalRequest:
     projects: frozenset[str] | None = None
     wide: bool = False
     sayable: Sayable = field(default_factory=Sayable)
+    cited: Sequence[Evidence] = ()
 
     def allows(self, memory: Memory) -> bool:
         """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""
@@ -238,11 +241,51 @@ class Retrieval:
 
     async def load_turns(self, request: RetrievalRequest) -> list[StoredEvent[ChatTurn]]:
         """Return the sender's latest turns in the session, oldest first. The message itself is not among them."""
-        limit = _MAX_TURNS if request.wide else _MAX_OFFLINE_TURNS
+        limit = _MAX_TURNS if request.wide else _RECENT_TURNS
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, limit + 1)
         sent = {message.message_id for message in select_events(turns, MessageSent) if message.sender == request.asker}
         earlier = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
         return earlier[-limit:]
+
+    async def load_citations(self, request: RetrievalRequest) -> Sequence[Evidence]:
+        """Return the citations of the latest answer to the sender that has any, within three exchanges."""
+        turns = await self.load_turns(replace(request, wide=False))
+        answers = [turn.answer for turn in select_events(turns, MessageAnswered) if turn.answer.evidence]
+        return answers[-1].evidence if answers else ()
+
+    async def add_cited(self, request: RetrievalRequest, found: Retrieved) -> None:
+        """Put first in `found` the texts and decisions that the last answer cited, as they are now.
+
+        A follow-up such as "And why?" has no words by which a search could find them. Raises `RetrievalError`.
+        """
+        ids = {cited.id for cited in request.cited}
+        projects = await self._list_projects(request)
+
+        texts = [found.register(memory) for memory in await self._load_cited_memories(request)]
+        shared_ids = [cited.id for cited in request.cited if cited.source == "context" and ":" not in cited.id]
+        for project in projects:
+            texts += await self.shared.load_texts(project, shared_ids)
+        found.evidence = list({text.id: text for text in (*texts, *found.evidence)}.values())
+
+        if summaries := " ".join(cited.quote for cited in request.cited if cited.source == "decision"):
+            matches = await self._search_logs(projects, summaries, self._dependencies.clock.now())
+            standing = [match for match in matches if match.decision.id in ids]
+            found.decisions = list({match.decision.id: match for match in (*standing, *found.decisions)}.values())
+
+    async def _load_cited_memories(self, request: RetrievalRequest) -> list[Memory]:
+        """Return the cited memories that the sender may still see, and the passages next to them."""
+        namespace = await self.load_namespace()
+        memories = []
+        for cited in request.cited:
+            journal_id, _, part = cited.id.partition(":")
+            memory = namespace.known.get(str(derive_id("memory", self._principal.uid, journal_id, part or 0)))
+            if memory and request.allows(memory) and not is_expired(memory, self._dependencies.clock.now()):
+                memories.append(memory)
+        if not memories:
+            return []
+
+        nearby = islice(filter(request.allows, namespace.find_surrounding(memories)), _MAX_NEAR_CITED)
+        return memories + [memory for memory in nearby if not has_credentials(memory.text)]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them."""

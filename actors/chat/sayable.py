@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from actors.profile.disclosure import DisclosurePolicy
-from actors.selection import EntrySelector
+from actors.selection import EntrySelector, select_entries
 from parley.profile.entries import ProfileEntry
 from parley.profile.wording import is_worded_plainly
 from parley.records import Evidence
@@ -22,10 +22,13 @@ class Sayable(NamedTuple):
     passages: Sequence[Evidence] = ()
 
 
-async def select_sayable(policies: Sequence[DisclosurePolicy], question: str, selector: EntrySelector) -> Sayable:
-    """Choose what any of these projects may hear on a question."""
+async def select_sayable(
+    policies: Sequence[DisclosurePolicy], question: str, selector: EntrySelector, cited: Sequence[Evidence] = ()
+) -> Sayable:
+    """Choose what any of these projects may hear on a question, first what the last answer `cited`."""
     by_wording = {entry.wording: entry for policy in policies for entry in policy.list_sayable()}
-    selected = await selector.select(list(by_wording.values()), [question])
+    ranking = [*(evidence.id for evidence in cited), *await selector.rank([question])]
+    selected = select_entries(list(by_wording.values()), ranking)
 
     entries: list[ProfileEntry] = []
     passages: list[Evidence] = []
