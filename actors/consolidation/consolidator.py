@@ -8,8 +8,9 @@ import logging
 from collections.abc import Collection, Sequence
 from typing import Literal
 
+from actors.consolidation.batches import choose_batch
 from actors.consolidation.job import CONSOLIDATE, Findings
-from actors.consolidation.lines import Line, choose_lines, list_lines, measure_lines
+from actors.consolidation.lines import Line, list_lines, measure_lines
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.fold import ProfileFold
@@ -75,14 +76,14 @@ class Consolidator:
             RetrievalError: The same for the embedder.
         """
         pending = self.list_held() or self.list_pending()
-        chosen = await choose_lines(list_lines(self._fold), pending, self._max_chars, self._similarity)
-        covered = [line.id for line in chosen if line.is_new] or pending  # Those with credentials have no line.
+        batch = await choose_batch(list_lines(self._fold), pending, self._max_chars, self._similarity)
+        covered = [line.id for line in batch.lines if line.is_new] or pending  # Those with credentials have no line.
         forgotten = self._fold.state.forgotten.difference(self._fold.state.links.disowned)  # while they were chosen
-        lines = [line for line in chosen if line.id not in forgotten]
+        lines = [line for line in batch.lines if line.id not in forgotten]
 
         findings = await self._request(model, lines) if len(lines) > 1 else Findings([], {})
         if findings is not None:
-            return "compared", self._build_events(covered, findings)
+            return "compared", self._build_events(covered, findings, only_files=batch.only_files)
         if measure_lines(lines) > _MIN_REQUEST_CHARS:
             return "halved", []
         return "given_up", self._build_events(covered, Findings([], {}))
@@ -102,7 +103,9 @@ class Consolidator:
         self._max_chars = min(self._max_chars * 2, MAX_REQUEST_CHARS)
         return findings
 
-    def _build_events(self, covered: Collection[str], findings: Findings) -> list[NewEvent]:
+    def _build_events(
+        self, covered: Collection[str], findings: Findings, *, only_files: bool = False
+    ) -> list[NewEvent]:
         """Build the events of the links, and the one that files the `covered` entries that are still there.
 
         A pair has one key, so a link that the person has undone does not come back.
@@ -113,7 +116,7 @@ class Consolidator:
             categories[id] = statement.filed_under or findings.categories.get(id, statement.category)
 
         events: dict[str, TwinEvent] = {f"link:{link.earlier}:{link.later}": link for link in findings.links}
-        events[f"consolidated:{new_transaction()}"] = EntriesConsolidated(categories=categories)
+        events[f"consolidated:{new_transaction()}"] = EntriesConsolidated(categories=categories, only_files=only_files)
 
         stream = twin_address(self._fold.person)
         now = self._clock.now()

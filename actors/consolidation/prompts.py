@@ -22,5 +22,6 @@ has restricted. Pair it with every line that says the same or gives it away, in 
 
 Most lines are in no pair, and identical lines need none.
 
-categories: file each line marked ? under one of these: {", ".join(get_args(EntryCategory))}."""
+categories: file each line marked ? under one of these: {", ".join(get_args(EntryCategory))}. \
+A line that tells of a change goes where the earlier view or habit would."""
 """Job `CONSOLIDATE`. Code turns the numbers into links, which the person can undo."""

@@ -27,7 +27,7 @@ class ConsolidationState(BaseModel):
                 if event.is_held or event.copy_of in self.held:
                     self.held.add(event_id)
                     self.has_begun = False
-            case EntriesConsolidated(categories=categories):
+            case EntriesConsolidated(categories=categories, only_files=False):
                 self.pending.difference_update(categories)
                 self.held.difference_update(categories)
                 self.has_begun = True

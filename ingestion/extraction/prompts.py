@@ -74,7 +74,7 @@ reason beside a private one, list that as a further statement for "group" (a `fa
 reads the text, so what no wording holds is lost.
 - private: true if its sentence is told in secret, or reveals something intimate about the author or somebody close: \
 health, their own money, beliefs, trouble with the law. Not for a bare allergy, diet or price limit.
-- area: one of {", ".join(get_args(EntryCategory))}.
+- area: one of {", ".join(get_args(EntryCategory))}. For a change, that of what has ended.
 - more: only the details that apply. Example: {{"until":"2027-01-31"}}. \
 A `constraint` about particular days needs both `since` and `until`.
 

@@ -140,10 +140,12 @@ class EntriesConsolidated(Event):
 
     Attributes:
         categories: The category of each of these entries, by ID. Erasing an entry takes it out, and leaves the rest.
+        only_files: The profile is too large for one request, so they have yet to be compared with their categories.
     """
 
     kind: Literal["entries_consolidated"] = "entries_consolidated"
     categories: dict[EventId, EntryCategory]
+    only_files: bool = False
 
 
 class Retracted(Event):

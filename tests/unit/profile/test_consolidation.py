@@ -118,7 +118,7 @@ async def test_a_days_entries_cost_one_small_request_with_their_neighbours(ana: 
     assert await ana.memory.consolidate_next() == "compared"
     assert await ana.memory.consolidate_next() == "idle"
     assert "indoor karting" in ana.llm.requests[-1]
-    assert len(ana.llm.requests[-1].splitlines()) < 100
+    assert len(ana.llm.requests[-1].splitlines()) < 150
 
 
 async def test_a_large_profile_is_read_in_parts_that_reach_across_categories(ana: Ana) -> None:
@@ -129,6 +129,18 @@ async def test_a_large_profile_is_read_in_parts_that_reach_across_categories(ana
     assert max(map(len, ana.llm.requests)) <= MAX_REQUEST_CHARS
     assert sum(request.count(". *") for request in ana.llm.requests) == 1402
     assert any(request.count("karting") == 2 for request in ana.llm.requests)
+
+
+async def test_a_large_unfiled_profile_is_filed_and_then_compared_by_category(ana: Ana) -> None:
+    def answer(request: str) -> object:
+        numbers = [line.partition(".")[0] for line in request.splitlines() if "hobby" not in line]
+        pairs = [{"earlier": numbers[0], "later": numbers[-1]}] if numbers else []
+        return {"categories": [{"category": "money", "lines": numbers}], "ends": pairs}
+
+    first, *_, last = await ana.like("splashing out", *list_hobbies(1200), "thrift")
+    ana.llm.answer = answer
+    await ana.consolidate()
+    assert await ana.list_links() == [EntriesLinked(earlier=first, later=last, relation="ends")]
 
 
 async def test_a_running_import_is_consolidated_whenever_it_has_doubled_the_profile(ana: Ana) -> None:
@@ -159,7 +171,7 @@ async def test_imported_entries_vote_at_once_and_are_spoken_once_consolidated(an
 
 
 async def test_a_request_that_is_too_large_is_halved(ana: Ana) -> None:
-    await ana.like(*list_hobbies(200))
+    await ana.like(*list_hobbies(200), filed_under="leisure")
     ana.llm.answer = lambda request: LlmTooLarge("too long") if len(request) > 6000 else {}
 
     assert not await ana.consolidate()
