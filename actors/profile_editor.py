@@ -207,6 +207,11 @@ class ProfileEditor:
         overview = await self._load_release_overview()
         return [overview.describe(source) for source in dict.fromkeys([*overview.list_sources(), *further])]
 
+    async def list_unanswered_releases(self, limit: int) -> list[SourceRelease]:
+        """Describe the newest sources about which the person has yet to be asked, at most `limit`."""
+        overview = await self._load_release_overview()
+        return overview.describe_unanswered(limit)
+
     async def get_release(self, source: str) -> SourceRelease:
         """Describe what the twin could say from one source, and in which of the person's projects it may."""
         overview = await self._load_release_overview()

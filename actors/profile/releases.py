@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from datetime import datetime
+from functools import cached_property
+from itertools import islice
 
 from pydantic import Field
 
@@ -43,14 +45,30 @@ class ReleaseOverview:
     """
 
     def __init__(self, fold: ProfileFold, policies: Sequence[DisclosurePolicy], relevant: Collection[str] = ()) -> None:
+        self._fold = fold
         self._choices = fold.state.sources.choices
-        self._entries = _group_by_source(fold)
         self._policies = policies
         self._relevant = relevant
+
+    @cached_property
+    def _entries(self) -> dict[str, list[ProfileEntry]]:
+        """What could be said from each source."""
+        return _group_by_source(self._fold)
 
     def list_sources(self) -> list[str]:
         """Return `TOLD`, and then the sources from which anything could be said, newest first."""
         return list(dict.fromkeys([TOLD, *reversed(self._entries)]))
+
+    def describe_unanswered(self, limit: int) -> list[SourceRelease]:
+        """Describe the newest sources that came without a choice and are released nowhere, at most `limit`.
+
+        Each listing of the inbox asks for them, so no entry is read if there is a choice for every source.
+        """
+        unanswered = self._fold.state.sources.list_unanswered()
+        if not unanswered:
+            return []
+        described = (self.describe(source) for source in self.list_sources() if source in unanswered)
+        return list(islice((release for release in described if not release.has_chosen), limit))
 
     def describe(self, source: str) -> SourceRelease:
         """Say what could be said from a source, and where. It may have no entries yet."""

@@ -60,6 +60,11 @@ class SourceState(BaseModel):
             sources.update(self.holders.get(version, ()))
         return sources
 
+    def list_unanswered(self) -> set[str]:
+        """Return the IDs of the private uploads and connections for which their person has made no choice."""
+        sources = {source for holders in self.holders.values() for source in holders}
+        return sources - self.shared_sources - self.choices.keys()
+
     def list_copies(self, source: str) -> set[str]:
         """Return the files of other sources that are copies or versions of this source's files."""
         related: set[str] = set()

@@ -2155,6 +2155,13 @@ class RoomProgress(Model):
     """The results so far, oldest first."""
 
 
+class RoomReleaseOut(Model):
+    """What follows from a release in a room."""
+
+    notice: str | None
+    """Why the room's debate is not held again. Show it to the person."""
+
+
 class RoomState(Model):
     """A room as the caller may see it."""
 

@@ -788,10 +788,11 @@ class Operations:
         """Get a room's decision record as Markdown."""
 
     @operation("PUT", "/rooms/{id}/releases/{uid}/{source}")
-    def release_in_room(self, id: str, uid: str, source: str) -> None:
+    def release_in_room(self, id: str, uid: str, source: str) -> models.RoomReleaseOut:
         """Release a source to a room's project or, if you are a guest, to that room alone.
 
-        The twins then debate again, if the room is open and you may ask for another pass.
+        The twins then debate again, if the room is open and you may ask for another pass. The release holds
+        either way.
         """
 
     @operation("POST", "/rooms/{id}/reopen")

@@ -4,14 +4,17 @@ What it said in a room is read from that room, so that withdrawn words leave the
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 
 from pydantic import Field
 
 from actors.twin_memory import TwinMemory
+from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
+from memory.journal.rows import InvalidEventError
 from negotiation.debate import Contribution, Debate
-from negotiation.state import RoomHistory
+from parley.events.room import BallotCast, PassStarted, PositionWritten, RoundStarted, Submitted, TwinReplied
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
@@ -24,10 +27,12 @@ from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.auth.tokens import Caller, identify_caller
-from serving.room_index import read_listed_room
+from serving.room_index import read_config
 from serving.services import Services
 
 _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
+_SPEECH = (PassStarted, PositionWritten, TwinReplied, Submitted, RoundStarted)
+"""The events of a room that have a twin's words, or decide whether they are hidden."""
 
 
 class DisclosedWords(Schema):
@@ -103,12 +108,21 @@ async def _load_item(
         wordings = [source.text for record in records for source in record.said]
         item.words = DisclosedWords(said=_list_distinct([*answers, *wordings]))
         item.asked_by = _name_program(latest.program) if latest.program else ", ".join(names) or None
-    elif room := await read_listed_room(services.adapters.journal, room_address(latest.room)):
-        history = RoomHistory(room)
-        item.question = history.get_config().proposal.question
-        item.words = collect_words(history.debate, person)
-        item.asked_by = await _name_opener(history.get_config(), services)
+    elif config := await read_config(services.adapters.journal, room_address(latest.room)):
+        item.question = config.proposal.question
+        item.words = collect_words(await read_speech(services.adapters.journal, config), person)
+        item.asked_by = await _name_opener(config, services)
     return item
+
+
+async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Debate:
+    """Read what was said in a room, without its drafts and counts. Only a plan's ballots are read, as they quote."""
+    kinds = (*_SPEECH, BallotCast) if config.proposal.plan else _SPEECH
+    debate = Debate()
+    with suppress(InvalidEventError):  # One room must not break the log.
+        for stored in await journal.read_kinds(room_address(config.proposal.room), kinds):
+            debate.record(stored)
+    return debate
 
 
 def collect_words(debate: Debate, person: str) -> DisclosedWords:

@@ -36,6 +36,12 @@ class ReleaseIn(Schema):
     projects: dict[Uid, bool] = Field(max_length=MAX_PROJECTS, description="True releases it, and false takes it back.")
 
 
+class RoomReleaseOut(Schema):
+    """What follows from a release in a room."""
+
+    notice: str | None = Field(description="Why the room's debate is not held again. Show it to the person.")
+
+
 @route("GET /people/{uid}/releases", errors=[404, 409])
 @operation(is_self("uid") & if_present(in_room, "room"))
 async def list_releases(
@@ -74,12 +80,12 @@ async def change_release(services: Services, access: Access, uid: Uid, source: U
     await services.twin(uid).call(ProfileEditor.change_release, change, new_transaction())
 
 
-@route("PUT /rooms/{id}/releases/{uid}/{source}", status=204, errors=[404, 409])
+@route("PUT /rooms/{id}/releases/{uid}/{source}", errors=[404, 409])
 @operation(is_self("uid") & in_room("id"))
-async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid, source: Uid) -> None:
+async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid, source: Uid) -> RoomReleaseOut:
     """Release a source to a room's project or, if you are a guest, to that room alone.
 
-    The twins then debate again, if the room is open and you may ask for another pass.
+    The twins then debate again, if the room is open and you may ask for another pass. The release holds either way.
     """
     history = await load_as_participant(id, uid, services)
     await _require_source(services, uid, source)
@@ -88,8 +94,12 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
     change = ReleaseChanged(source=source, projects={project: True}, room=None if is_member else id)
     await services.twin(uid).call(ProfileEditor.change_release, change, new_transaction())
 
-    with suppress(RequestError):  # The release holds anyway.
-        await request_pass(services, access, id)
+    if history.get_config().has_debate:
+        try:
+            await request_pass(services, access, id)
+        except RequestError as refusal:
+            return RoomReleaseOut(notice=f"Saved, but your twin writes no new position yet. {refusal.describe()}")
+    return RoomReleaseOut(notice=None)
 
 
 async def release_new_upload(services: Services, person: str, source: str, projects: Sequence[str]) -> None:
@@ -123,8 +133,8 @@ async def ask_about_releases(person: str, services: Services) -> list[Question]:
     if list(answers) == [_NOWHERE]:
         return []
 
-    releases = await _load_releases(services, person)
-    unanswered = [release for release in releases if release.entries and not release.has_chosen]
+    unanswered = await services.twin(person).call(ProfileEditor.list_unanswered_releases, _MAX_QUESTIONS)
+    connections = await _list_connections(services, person) if unanswered else {}
     return [
         Question(
             id=f"twin:release:{release.source}",
@@ -134,7 +144,7 @@ async def ask_about_releases(person: str, services: Services) -> list[Question]:
             text=_word_question(release),
             answers=tuple(answers),
         )
-        for release in unanswered[:_MAX_QUESTIONS]
+        for release in _name_connections(unanswered, connections)
     ]
 
 

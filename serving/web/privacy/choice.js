@@ -63,9 +63,12 @@ async function renderChoice(me, { id, room }, label, onSaved) {
       changes.filter((change) => !forRoom.includes(change)),
     );
     await patch("/people/{uid}/projects/{id}/disclosure", { ...address, body: { mode: data.get("mode") } });
-    for (const { source } of forRoom)
-      await put("/rooms/{id}/releases/{uid}/{source}", { id: room, uid: me.uid, source });
-    toast("Saved.");
+    let confirmation = "Saved.";
+    for (const { source } of forRoom) {
+      const { notice } = await put("/rooms/{id}/releases/{uid}/{source}", { id: room, uid: me.uid, source });
+      confirmation = notice ?? confirmation;
+    }
+    toast(confirmation);
     await onSaved();
   };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));

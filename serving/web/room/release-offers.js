@@ -2,7 +2,7 @@
 
 import { get, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
-import { actions, button, quietButton, toast } from "../lib/widgets.js";
+import { actions, button, openDialog, quietButton, toast } from "../lib/widgets.js";
 import { LISTENERS, renderSource } from "../privacy/releases.js";
 import { announceChange } from "./status.js";
 
@@ -38,9 +38,14 @@ function renderOffer({ room_id, me, is_guest }, release, onAnswered) {
     onAnswered();
   };
   const accept = async () => {
-    await put("/rooms/{id}/releases/{uid}/{source}", { id: room_id, uid: me.uid, source: release.source });
+    const { notice } = await put("/rooms/{id}/releases/{uid}/{source}", {
+      id: room_id,
+      uid: me.uid,
+      source: release.source,
+    });
     close();
-    toast("Saved. You can take it back under “My twin”.");
+    if (notice) openDialog("No new position", h("p", notice));
+    else toast("Saved. You can take it back under “My twin”.");
     announceChange();
   };
   const listeners = is_guest ? "whoever can read this room" : `this project’s ${LISTENERS}`;

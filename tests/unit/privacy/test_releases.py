@@ -1,16 +1,18 @@
 """A twin speaks from a source only where it is released. The scripted LLM repeats every marked word that it reads."""
 
 from dataclasses import replace
+from unittest.mock import AsyncMock, patch
 
 import pytest
 
 from actors.chat.interface import AnswerRequest, Reply, TextSink
 from actors.profile.forms import Form
-from actors.profile.releases import SourceRelease
+from actors.profile.releases import ReleaseOverview, SourceRelease
 from parley.events.imports import FilesLinked
+from parley.events.room import BallotCast, ResultReached
 from parley.events.twin import Corrected, PreferenceStated, TwinEvent
 from parley.identity import new_transaction, twin_address
-from parley.journal import NewEvent
+from parley.journal import NewEvent, select
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
 from parley.profile.sources import TOLD, identify_connection, identify_source
@@ -18,6 +20,7 @@ from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.rooms.debate import Withdrawal
 from parley.rooms.question import RoomQuestion
+from serving.api.disclosure_log import collect_words, read_speech
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.privacy.group import DIARY, Group, find_scores
@@ -224,6 +227,35 @@ async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> Non
 
     await ana.group.release("ana")
     assert await ana.describe() == before.replace(released_to=[PROJECT], has_chosen=True)
+
+
+async def test_the_inbox_describes_only_the_sources_that_it_asks_about(ana: Ana) -> None:
+    for number in range(8):
+        await ana.read(like(f"dish {number}", f"I love dish {number}."), f"{number}.md")
+    await ana.read(like("sushi", SUSHI))
+    await ana.group.release("ana", **{PROJECT: False})
+
+    with patch.object(ReleaseOverview, "describe", autospec=True, side_effect=ReleaseOverview.describe) as describe:
+        asked = await ana.group.twins["ana"].editor.list_unanswered_releases(2)
+    assert [release.has_chosen for release in asked] == [False, False]
+    assert describe.call_count == 2
+
+
+@pytest.mark.parametrize("is_released", [True, False])
+async def test_the_log_finds_a_twins_words_without_ballots_or_results(ana: Ana, is_released: bool) -> None:
+    await ana.read(like("sushi", SUSHI))
+    await ana.group.release("ana")
+    room = (await ana.open_room()).room
+    await ana.group.release("ana", **{PROJECT: is_released})
+    history = await ana.group.get_history(room)
+    events = await ana.group.world.journal.read(f"room/{room}")
+    journal = AsyncMock()
+    journal.read_kinds.side_effect = lambda _, kinds: select(events, *kinds)
+
+    words = collect_words(await read_speech(journal, history.get_config()), "ana")
+    assert words == collect_words(history.debate, "ana")
+    assert (SUSHI in words.said) == is_released
+    assert {BallotCast, ResultReached}.isdisjoint(journal.read_kinds.call_args.args[1])
 
 
 async def test_an_entry_that_was_released_by_hand_in_0_3_releases_no_other(ana: Ana) -> None:
