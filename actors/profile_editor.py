@@ -153,7 +153,7 @@ class ProfileEditor:
         async with self._values_lock:
             self._fold.is_importing = await dependencies.is_importing(self._uid)
             await self._memory.refresh()
-            if dependencies.model is None or not (force or self._fold.state.value_summary.is_due):
+            if dependencies.model is None or not (force or self._fold.state.value_summary.is_due(self._fold.profile)):
                 return
             if self._fold.is_importing and not force:
                 await dependencies.schedule_values(self._uid)

@@ -73,6 +73,8 @@ no more.
 ship something small than wait for a big launch, unless safety is at stake."
 - If the evidence shows it, begin with one sentence on what they do and are good at, and one on what they most enjoy \
 and dislike. Go on with their priorities, the most important first.
+- The evidence may be a sample from many years and all areas of their life. Prefer what recurs in it, and let no \
+single area or period fill the account.
 - Name the reason or the priority behind their views, with its conditions and exceptions. Where they are torn, say so. \
 Of two views, the one with the later "date" holds. What is for one occasion or period is no general value. Leave out \
 allergies and other hard limits.

@@ -382,7 +382,7 @@ class TwinMemory:
             await self._update_profile_memories()
             await self._save_snapshot_if_due()
 
-        if self._dependencies.model and self.fold.state.value_summary.is_due:
+        if self._dependencies.model and self.fold.state.value_summary.is_due(self.fold.profile):
             await self._dependencies.schedule_values(self.principal.uid)
         return self._projected_to
 

@@ -1,5 +1,6 @@
 """Gather the evidence for a new version of the value summary, and build its event."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from functools import partial
@@ -8,28 +9,29 @@ from typing import NamedTuple
 from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.profile.value_summary import measure_strength
 from actors.prompts import MAX_NEW_VALUES, VALUE_SUMMARY_PROMPT
 from actors.rating.passages import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_event_id, twin_address
+from parley.iterables import interleave, take_fitting, take_turns
 from parley.journal import NewEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.entries import ProfileEntry
-from parley.profile.facts import PersonalFact
+from parley.profile.claims import identify_view, list_outdated
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.facts import Knowledge
 from parley.profile.lines import describe_entry
 from parley.profile.matching import Passage
-from parley.profile.tastes import Leaning
 from parley.profile.value_summary import MAX_VALUE_CHARS, MAX_VALUES, ValueStatement
-from parley.profile.withheld import fingerprint_statements, fingerprint_texts
-from parley.profile.work import Skill
+from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 from parley.records import Evidence, Value
 from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 
-_MAX_ENTRIES = 60
-_MAX_BACKGROUND = 10
+_MAX_CHARS = 22_000  # of evidence. With the instructions, that is about 6,000 tokens.
+_FRAME_CHARS = 55  # of the JSON around each remark
 _MAX_CHOICES = 20
 _MAX_QUERIES = 8
 
@@ -39,6 +41,11 @@ class OwnWords(NamedTuple):
 
     evidence: Evidence
     context: str = ""
+
+    @property
+    def size(self) -> int:
+        """About how many characters they take in the prompt."""
+        return len(self.evidence.quote) + len(self.context) + _FRAME_CHARS
 
 
 class ValuesMaterial(NamedTuple):
@@ -109,28 +116,36 @@ class ValueSummaryWriter:
         self._state = fold.state.value_summary.model_copy()
         self._confirmed = [statement for statement in fold.profile.value_summary if statement.confirmed]
 
+        self._policy = DisclosurePolicy(fold, "")
+        self._hidden = [*self._policy.unused, *(entry for entry in fold.profile.entries if entry.private)]
+        self._withheld = self._state.misread | fold.state.silenced | fingerprint_statements(self._hidden)
+        self._ended = list_outdated(fold.profile)
+        self._ended_sentences = fingerprint_statements(self._ended)
+
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
-        """Collect the passages, entries and choices to write from: what counts in rooms, less all that is private."""
-        policy = DisclosurePolicy(self._fold, "")
-        whole = self._fold.profile
-        hidden = [*policy.unused, *(entry for entry in whole.entries if entry.private)]
+        """Collect what to write from: what counts in rooms, less all that is private or has ended.
 
-        entries = _select_entries(policy.profile.current)
-        queries = ["what matters to me, and why", *(entry.quote for entry in entries[:_MAX_QUERIES])]
-        passages = await retrieve_passages(
-            load_namespace, self._fold, queries, self._now, use="value_summary", unused=hidden
-        )
+        Entries and choices come first, and passages get the space that they leave.
+        """
+        entries = [entry for entry in _order_entries(self._policy.profile) if self._may_show(entry.quote)]
+        telling = [(id, choice) for id, choice in self._fold.profile.decisions.items() if choice.shows_values]
+        choices = [OwnWords(cite_decision(id, choice)) for id, choice in telling[-_MAX_CHOICES:]]
+        candidates = interleave([map(self._present_entry, entries), choices])
+        sample = take_fitting(candidates, lambda remark: remark.size, _MAX_CHARS)
 
-        telling = {id: choice for id, choice in whole.decisions.items() if choice.shows_values}
-        choices = [OwnWords(cite_decision(id, choice)) for id, choice in telling.items()]
-        found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
+        space = _MAX_CHARS - sum(remark.size for remark in sample)
+        passages = take_fitting(await self._find_passages(load_namespace, entries), _measure_passage, space)
+        found = [*_split_passages(passages), *sample]
 
-        excluded = self._state.misread | self._fold.state.silenced | fingerprint_statements(hidden)
         remarks: list[OwnWords] = []
         covered: set[str] = set()
         for remark in found:
             sentences = fingerprint_texts([remark.evidence.quote])
-            if sentences - covered and sentences.isdisjoint(excluded) and not has_credentials(remark.evidence.quote):
+            if (
+                sentences - covered
+                and sentences.isdisjoint(self._ended_sentences)
+                and self._may_show(remark.evidence.quote)
+            ):
                 remarks.append(remark)
                 covered |= sentences
         return ValuesMaterial(remarks, [statement.text for statement in self._confirmed], self._state.rejected_texts)
@@ -158,20 +173,57 @@ class ValueSummaryWriter:
         )
         return NewEvent(stream=stream, key=key, occurred_at=self._now, event=event)
 
+    def _may_show(self, quote: str) -> bool:
+        """Return whether a quote has no credential, and no sentence that is private, silenced or was misread."""
+        return self._withheld.isdisjoint(fingerprint_texts([quote])) and not has_credentials(quote)
+
+    async def _find_passages(self, load_namespace: LoadNamespace, entries: Sequence[ProfileEntry]) -> list[Passage]:
+        """Find the person's texts around the first entries, among those written since a view last ended.
+
+        An older text may state that view in other words.
+        """
+        queries = ["what matters to me, and why", *(entry.quote for entry in entries[:_MAX_QUERIES])]
+        passages = await retrieve_passages(
+            load_namespace, self._fold, queries, self._now, use="value_summary", unused=self._hidden
+        )
+        if not self._ended:
+            return list(passages)
+
+        since = max(max(entry.stated_at, entry.superseded_at) for entry in self._ended if entry.superseded_at)
+        return [passage for passage in passages if passage.evidence.valid_from and passage.evidence.valid_from > since]
+
     def _present_entry(self, entry: ProfileEntry) -> OwnWords:
-        """Return an entry's quote, with its description as context where that adds something."""
+        """Return an entry's quote, with its description as context where that adds something.
+
+        If the quote also states a view that has ended, the description takes its place.
+        """
+        if not self._ended_sentences.isdisjoint(fingerprint_texts([entry.quote])):
+            entry = entry.hide_words(self._fold.timezone)
         context = "" if entry.origin == "form" and not entry.is_narrow else describe_entry(entry, self._fold.profile)
         return OwnWords(cite_entries([entry])[0], context)
 
 
-def _select_entries(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-    """Choose tastes, opinions and soft limits, those with a reason first and then the newest; then skills and facts."""
-    wishes = [entry for entry in entries if isinstance(entry.value, Leaning) or entry.value.is_soft_limit]
-    wishes.sort(
-        key=lambda entry: (entry.reason is not None, entry.stated_at, entry.quote, entry.value.key), reverse=True
-    )
-    background = [entry for entry in reversed(entries) if isinstance(entry.value, Skill | PersonalFact)]
-    return wishes[:_MAX_ENTRIES] + background[:_MAX_BACKGROUND]
+def _order_entries(profile: Profile) -> list[ProfileEntry]:
+    """Order the current entries about a person so that any first part is a fair sample. Hard limits are left out.
+
+    Categories take turns, and so do the years within each. The most telling entries of a year come first.
+    """
+    mentions = Counter(map(identify_view, profile.entries))
+
+    def rank(entry: ProfileEntry) -> tuple[bool, float, str]:
+        """Put lasting and general entries highest, then those that are repeated, reasoned or strongly felt."""
+        weight = mentions[identify_view(entry)] + bool(entry.reason) + measure_strength(entry)
+        return not entry.is_narrow, weight, fingerprint_sentence(entry.quote)  # A hash favours no part of the year.
+
+    entries = [entry for entry in profile.current if not (entry.value.is_hard or isinstance(entry.value, Knowledge))]
+    entries.sort(key=rank, reverse=True)
+    across_years = take_turns(entries, lambda entry: (entry.category, entry.stated_at.year))
+    return take_turns(across_years, lambda entry: entry.category)
+
+
+def _measure_passage(passage: Passage) -> int:
+    """Return about how many characters a passage takes in the prompt."""
+    return sum(remark.size for remark in _split_passages([passage]))
 
 
 def _split_passages(passages: Sequence[Passage]) -> Iterator[OwnWords]:

@@ -22,6 +22,7 @@ from parley.events.twin import (
     ValuesWritten,
 )
 from parley.identity import derive_id
+from parley.iterables import take_turns
 from parley.profile.claims import list_outdated
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
@@ -63,12 +64,18 @@ class ValueSummaryState(BaseModel):
     evidence_count: int = 0
     has_begun: bool = False
 
-    @property
-    def is_due(self) -> bool:
-        """Whether a version should be written: after three tastes, opinions or reasons, then after every five more."""
+    def is_due(self, profile: Profile) -> bool:
+        """Return whether a version should be written for the person with this profile.
+
+        That is after three tastes, opinions or reasons, after every five more, and once a view that it cites has ended.
+        """
         if self.written is None:
             return self.evidence_count >= _FIRST_EVIDENCE
-        return self.evidence_count >= self.written.evidence_count + _FURTHER_EVIDENCE
+        if self.evidence_count >= self.written.evidence_count + _FURTHER_EVIDENCE:
+            return True
+
+        lost = [statement for statement in self.written.statements if statement not in profile.value_summary]
+        return any(fingerprint_sentence(statement.text) not in self.rejected for statement in lost)
 
     def apply(self, event_id: str, event: Event) -> None:
         """Update the value summary, and the count of evidence for it, by the next event of the person's journal."""
@@ -142,8 +149,10 @@ def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueSt
 
     A change of mind ends the statements that cite the old view, without waiting for the next version.
     """
-    outdated = fingerprint_statements(list_outdated(profile))
+    ended = list_outdated(profile)
+    outdated = fingerprint_statements(ended)
     standing = {entry.id for entry in profile.entries} | profile.decisions.keys()
+    standing -= {entry.id for entry in ended}
     for statement in written.statements:
         if any(cited.source == "preference" and cited.id not in standing for cited in statement.evidence):
             continue
@@ -189,6 +198,7 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
     """Yield a few sentences on the person's facts, skills, tastes and opinions, each with the entries behind it.
 
     The strongest entries are used, then the newest, but none that is private, switched off, scoped or temporary.
+    Within a sentence, categories take turns.
     """
     lasting = [entry for entry in reversed(current) if not (entry.is_narrow or entry.begins_later)]
     usable = [entry for entry in lasting if not (entry.private or entry.unused)]
@@ -196,7 +206,7 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
     facts: list[ProfileEntry] = []
     views: list[ProfileEntry] = []
     named: dict[str, list[tuple[str, ProfileEntry]]] = {"I am good at": [], "I like": [], "I do not like": []}
-    for entry in sorted(usable, key=_measure_strength, reverse=True):
+    for entry in sorted(usable, key=measure_strength, reverse=True):
         match value := entry.value:
             case PersonalFact():
                 facts.append(entry)
@@ -210,13 +220,14 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
     for entry in facts[:_MAX_ALIKE]:
         yield word_statement(entry, timezone), [entry]
     for opening, things in named.items():
-        if shown := things[:_MAX_NAMED]:
+        varied = take_turns(things, lambda thing: thing[1].category)
+        if shown := varied[:_MAX_NAMED]:
             yield f"{opening} {join_phrases([name for name, _ in shown])}.", [entry for _, entry in shown]
     for entry in views[:_MAX_ALIKE]:
         yield word_statement(entry, timezone), [entry]
 
 
-def _measure_strength(entry: ProfileEntry) -> float:
+def measure_strength(entry: ProfileEntry) -> float:
     """Return how strongly a taste or an opinion is held, from 0 to 1. Expert skill counts 1, and all else 0."""
     match value := entry.value:
         case Preference(score=degree) | Opinion(agreement=degree):
