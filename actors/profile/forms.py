@@ -47,7 +47,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
     if target:
-        statements = [_inherit_category(statement, target) for statement in statements]
+        statements = [_inherit_category(statement, fold.statements[target.id]) for statement in statements]
     if target and form.sets_audience:
         statements = [_mark_restriction(statement, target) for statement in statements]
     elif target:
@@ -75,7 +75,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     return FormPlan(events, entry_ids)
 
 
-def _inherit_category(edited: Statement, target: ProfileEntry) -> Statement:
+def _inherit_category(edited: Statement, target: Statement) -> Statement:
     """File an edit where the entry that it replaces was filed, unless it changes the type."""
     return edited.replace(filed_under=target.filed_under) if edited.value.type == target.value.type else edited
 

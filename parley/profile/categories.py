@@ -1,16 +1,14 @@
 """The areas of life under which profile entries are filed."""
 
 from collections import Counter
-from collections.abc import Iterable
-from functools import lru_cache
+from collections.abc import Collection, Iterable
 from typing import Literal, get_args
 
 from parley.profile.base import BaseValue, DisclosureCategory
-from parley.profile.conditions import Conditional, TextLimit
-from parley.profile.facts import Knowledge, PersonalFact, Relationship
+from parley.profile.conditions import TextLimit
+from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
-from parley.text.labels import categorise_terms, find_categories, read_label
 
 EntryCategory = Literal[
     "food", "health", "time", "money", "work", "skills", "people", "home", "travel", "leisure", "views", "other"
@@ -68,9 +66,7 @@ def categorise_by_type(value: BaseValue) -> EntryCategory:
         case Opinion():
             return "views"
         case Preference():
-            return _BY_SUBJECT.get(value.category) or categorise_thing(value.subject)
-        case Conditional() | Knowledge():
-            return categorise_thing(value.subject)
+            return _BY_SUBJECT.get(value.category, "other")
         case TextLimit(topic="travel"):
             return "travel"
         case PersonalFact():
@@ -79,10 +75,8 @@ def categorise_by_type(value: BaseValue) -> EntryCategory:
             return _BY_DISCLOSURE.get(value.disclosure, "other")
 
 
-@lru_cache(maxsize=20_000)
-def categorise_thing(name: str) -> EntryCategory:
-    """Return the category of a thing such as "sushi", or "other" if the word tables do not know it."""
-    kinds = categorise_terms(read_label(name).terms) or find_categories(name)
+def categorise_kinds(kinds: Collection[str]) -> EntryCategory:
+    """Return the category of a thing that is of these kinds, such as "drink" or "lodging"."""
     return next((category for kind, category in _BY_SUBJECT.items() if kind in kinds), "other")
 
 

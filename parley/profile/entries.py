@@ -89,7 +89,8 @@ class Statement(Value):
         confidential: The person asked to keep it from the group, which also holds for its repetitions.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
-        filed_under: The category that an LLM has chosen for it, or that its source implies.
+        filed_under: The category that an LLM has chosen for it, or that its source implies. If there is none, a
+            profile may have that of its subject instead.
     """
 
     value: Annotated[ProfileValue | Unread, Field(discriminator="type")]

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from actors.profile.citations import cite_decision, cite_statement, cite_value
+from actors.profile.filing import categorise_thing
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -20,7 +21,7 @@ from parley.journal import StoredEvent
 from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
-from parley.profile.categories import EntryCategory, categorise_thing
+from parley.profile.categories import EntryCategory
 from parley.profile.claims import identify_claim, list_standing, restore_reasons
 from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_period

@@ -3,7 +3,6 @@
 import pytest
 
 from actors.profile.forms import Form
-from parley.profile.categories import categorise_by_type
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
@@ -29,8 +28,11 @@ from tests.unit.profile.pair import Pair
         (PersonalFact(text="Lives in Porto", attribute="home"), "home"),
     ],
 )
-def test_the_type_and_the_tables_give_a_category(value: ProfileValue, category: str) -> None:
-    assert categorise_by_type(value) == category
+async def test_the_type_and_the_tables_give_a_category(value: ProfileValue, category: str) -> None:
+    pair = Pair()
+    await pair.restart()
+    await pair.enter(value)
+    assert [entry.category for entry in list_entries(await pair.ana.memory.profile())] == [category]
 
 
 @pytest.mark.parametrize(
