@@ -176,11 +176,13 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
 def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.follow("My twin")
     tab.unfold("Entries")
+    tab.unfold("Food and drink")
     tab.press("Change", tab.entry("Likes grilled halloumi"))
     tab.page.get_by_role("dialog").get_by_role("combobox").select_option(label="Only my twin")
     tab.expect_text("Saved.")
     tab.press("Close")
     tab.check_layout("profile")
+    tab.type("Search entries", "sardines")
     tab.change_entry("Loves grilled sardines", "Not me")
     expect(tab.entry("grilled sardines")).to_have_count(0)
     assert "sardines" not in deployment.make_client("ana").ask("ana", STORY.people[0].ask)["answer"]
