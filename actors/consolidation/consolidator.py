@@ -13,6 +13,7 @@ from actors.consolidation.job import CONSOLIDATE, Findings
 from actors.consolidation.lines import Line, list_lines, measure_lines
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
+from actors.profile.filing import file_by_subject
 from actors.profile.fold import ProfileFold
 from parley.errors import LlmError, LlmUnavailable
 from parley.events.twin import EntriesConsolidated, TwinEvent
@@ -113,7 +114,7 @@ class Consolidator:
         categories = {}
         for id in sorted(self._fold.statements.keys() & covered):
             statement = self._fold.statements[id]
-            categories[id] = statement.filed_under or findings.categories.get(id, statement.category)
+            categories[id] = statement.filed_under or findings.categories.get(id) or file_by_subject(statement).category
 
         events: dict[str, TwinEvent] = {f"link:{link.earlier}:{link.later}": link for link in findings.links}
         events[f"consolidated:{new_transaction()}"] = EntriesConsolidated(categories=categories, only_files=only_files)
