@@ -42,6 +42,11 @@ class Question(Value):
         """The options that are asked with it, in an order that does not give the answer away."""
         return [] if self.is_open else sorted(self.options)
 
+    @property
+    def message(self) -> str:
+        """The question with its listed options, as one line."""
+        return f"{self.text} {' / '.join(self.listed)}".strip()
+
 
 class Decisive(NamedTuple):
     """A statement that a prompt should hold, in any of its `wordings`."""

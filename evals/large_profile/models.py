@@ -5,24 +5,49 @@ import sqlite3
 from collections.abc import AsyncGenerator, Generator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import dataclass, field
 from typing import override
 
 import numpy as np
 
+from actors.selection import EntryShortlist, WrittenSearches
 from memory.encoders.embedding import LocalEmbedder
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.system.concurrency import bind_variable
 
-_RECORDING = ContextVar[tuple[list[str], ChatModel | None]]("recording")
+
+@dataclass
+class Recording:
+    """The texts of one task's requests, except those for searches, which hold nothing of the person.
+
+    Attributes:
+        llm: Answers them. Without one, a script does.
+        searches: What the script answers when it is asked for searches.
+        shortlists: The requests that choose the entries of a note or a brief.
+        requests: All others.
+    """
+
+    llm: ChatModel | None
+    searches: Sequence[str]
+    shortlists: list[str] = field(default_factory=list)
+    requests: list[str] = field(default_factory=list)
+
+    @property
+    def text(self) -> str:
+        """All of `requests`."""
+        return "\n".join(self.requests)
+
+
+_RECORDING = ContextVar[Recording]("recording")
 
 
 @contextmanager
-def record_requests(llm: ChatModel | None = None) -> Generator[list[str]]:
-    """Collect the text of each request that this task makes of a `RecordingModel`. The `llm` answers, or a script."""
-    requests: list[str] = []
-    with bind_variable(_RECORDING, (requests, llm)):
-        yield requests
+def record_requests(llm: ChatModel | None = None, searches: Sequence[str] = ()) -> Generator[Recording]:
+    """Record the requests that this task makes of a `RecordingModel`."""
+    recording = Recording(llm, searches)
+    with bind_variable(_RECORDING, recording):
+        yield recording
 
 
 class RecordingModel:
@@ -30,20 +55,22 @@ class RecordingModel:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Record the request, and return its answer."""
-        if llm := _record(messages):
-            return await llm.complete(messages, schema=schema)
+        recording = _RECORDING.get()
+        text = "\n".join(message.content for message in messages)
+        if schema is EntryShortlist:
+            recording.shortlists.append(text)
+        elif schema is not WrittenSearches:
+            recording.requests.append(text)
+
+        if recording.llm:
+            return await recording.llm.complete(messages, schema=schema)
+        if schema is WrittenSearches:
+            return json.dumps({"searches": recording.searches})
         return _write_empty_answer(messages, schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Record the request, and yield its answer in one piece."""
         yield await self.complete(messages)
-
-
-def _record(messages: Sequence[ChatMessage]) -> ChatModel | None:
-    """Add a request to the current recording, and return the LLM that is to answer it."""
-    requests, llm = _RECORDING.get()
-    requests.append("\n".join(message.content for message in messages))
-    return llm
 
 
 def _write_empty_answer(messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
@@ -52,15 +79,15 @@ def _write_empty_answer(messages: Sequence[ChatMessage], schema: type[Value] | N
         return "I see. [chat] [no statement]"
 
     answer: dict[str, object] = {}
-    for name, field in schema.model_fields.items():
+    for name, declared in schema.model_fields.items():
         if name == "judgements":
             options = json.loads(messages[1].content)["options"]
             answer[name] = [
                 {"options": [int(number)], "basis": "unknown", "rating": 2.5, "keeps": option.get("check", [])}
                 for number, option in options.items()
             ]
-        elif field.is_required():
-            answer[name] = "" if field.annotation is str else []
+        elif declared.is_required():
+            answer[name] = "" if declared.annotation is str else []
     return json.dumps(answer)
 
 

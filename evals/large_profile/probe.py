@@ -7,7 +7,7 @@ from typing import cast
 from evals.faithfulness.bench_twin import NOW
 from evals.large_profile.cases import Question
 from evals.large_profile.life import Said
-from evals.large_profile.models import RecordingModel, record_requests
+from evals.large_profile.models import Recording, RecordingModel, record_requests
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from parley.chat import Answer
@@ -22,7 +22,7 @@ from parley.profile.entries import Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.facts import PersonalFact
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message
+from parley.rooms.debate import Message, Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRequest
 from scenarios.volatile_import import parse_upload
@@ -60,7 +60,7 @@ class _PerfectExtractor:
 class ProbedTwin(VolatileTwin):
     """The twin of a person who has said all of `life`. Call `import_life` first.
 
-    A method's `llm` answers the requests that are graded. A script answers all others.
+    A method's `llm` answers the requests that a grade depends on. A script answers all others.
     """
 
     def __init__(self, life: Sequence[Said], embedder: Embedder, memory_store: MemoryStore | None = None) -> None:
@@ -79,7 +79,7 @@ class ProbedTwin(VolatileTwin):
     async def probe_room(self, question: Question, llm: ChatModel | None = None) -> tuple[dict[str, str], Ballot]:
         """Take part in one pass, in which Sam asks for the worse option. Return the prompts by name, and the ballot."""
         asked = _build_room_question(question, question.listed)
-        with record_requests() as position:
+        with record_requests(llm) as position:
             opening = await self.twin.write_position(asked)
 
         worse = question.options.worse
@@ -87,7 +87,8 @@ class ProbedTwin(VolatileTwin):
         with record_requests() as reply:
             await self.twin.write_reply(asked.replace(messages=[comment]))
 
-        debated = _build_room_question(question, sorted(question.options)).replace(messages=[comment])
+        cited = [*(opening.position.used if opening.position else ()), *(source.id for source in opening.note)]
+        debated = _build_room_question(question, sorted(question.options)).replace(messages=[comment], cited=cited)
         with record_requests(llm) as rating:
             ballot = await self.twin.cast_ballot(debated)
 
@@ -96,28 +97,27 @@ class ProbedTwin(VolatileTwin):
         with record_requests() as check:
             await self.twin.cast_ballot(debated.replace(mediated=proposal), [proposal.wording])
 
-        note = [source.text for source in opening.note]
-        prompts = {"position": position, "reply": reply, "note": note, "ballot": rating, "check": check}
-        return {name: "\n".join(texts) for name, texts in prompts.items()}, ballot
+        prompts = {"position": position.text, "reply": reply.text, "ballot": rating.text, "check": check.text}
+        return prompts | _describe_choice("note", opening.note, position), ballot
 
     async def probe_advice(self, question: str, options: Sequence[str], searches: Sequence[str]) -> dict[str, str]:
         """Return the prompts of a recommendation: the one that suggests options, and the one that rates these."""
         id = derive_id("advice", question, *searches).hex
-        request = RecommendationRequest(id=id, context=question, options=None, project=None, asked_at=NOW)
-        if "searches" in RecommendationRequest.model_fields:
-            request = request.replace(searches=searches)
+        request = RecommendationRequest(
+            id=id, context=question, options=None, project=None, asked_at=NOW, searches=tuple(searches)
+        )
 
         with record_requests() as suggesting:
             await self.twin.suggest(request)
         with record_requests() as rating:
             await self.twin.recommend(request.replace(options=sorted(options)))
-        return {"suggest": "\n".join(suggesting), "recommend": "\n".join(rating)}
+        return {"suggest": suggesting.text, "recommend": rating.text}
 
-    async def probe_brief(self, topic: str) -> str:
-        """Return the words of a planner's brief."""
-        with record_requests():
-            brief = await self.twin.brief(PROJECT.id, topic)
-        return "\n".join(source.text for source in brief.list_sources())
+    async def probe_brief(self, question: Question, llm: ChatModel | None = None) -> dict[str, str]:
+        """Return the words of a planner's brief, and what they were chosen from."""
+        with record_requests(llm, question.searches) as recording:
+            brief = await self.twin.brief(PROJECT.id, question.message)
+        return _describe_choice("brief", brief.list_sources(), recording)
 
     async def probe_chats(self, texts: Sequence[str], llm: ChatModel | None = None) -> list[tuple[str, Answer]]:
         """Send each text in a session of its own, and return its first prompt and its answer.
@@ -126,9 +126,9 @@ class ProbedTwin(VolatileTwin):
         """
 
         async def reply(session: str, message: str) -> tuple[str, Answer]:
-            with record_requests(llm) as requests:
+            with record_requests(llm) as recording:
                 answer = await self.twin.reply(session, message)
-            return requests[0], answer
+            return recording.requests[0], answer
 
         messages = [await self.build_message(text, str(number), NOW) for number, text in enumerate(texts)]
         await self.append(messages)
@@ -139,14 +139,27 @@ async def write_searches(llm: ChatModel, question: str, options: Sequence[str] =
     """Return the searches that the product's reader of questions writes. Raises LlmError."""
     issue = IssueRequest(name=_ISSUE, options=tuple(OptionRequest(label=label) for label in options))
     parsed = await build_parser(llm).parse(ParseRequest(question=question, issues=(issue,), asked_at=NOW))
-    return getattr(parsed, "searches", ())
+    return parsed.searches
+
+
+def _describe_choice(name: str, chosen: Sequence[Source], recording: Recording) -> dict[str, str]:
+    """Return the text of a note or a brief by its `name`, and that of any request that chose its entries.
+
+    The script cannot choose. So where it was asked to, only the candidates are returned.
+    """
+    texts: dict[str, str] = {}
+    if recording.shortlists:
+        texts[f"{name} candidates"] = "\n".join(recording.shortlists)
+    if recording.llm or not recording.shortlists:
+        texts[name] = "\n".join(source.text for source in chosen)
+    return texts
 
 
 def _build_room_question(question: Question, options: Sequence[str]) -> RoomQuestion:
     """Put a question to the person and Sam, as one choice among options whose IDs are their labels."""
     room = derive_id("room", question.text, *question.searches).hex
     candidates = tuple(Candidate(id=label, label=label) for label in options)
-    asked = RoomQuestion(
+    return RoomQuestion(
         id=room,
         room=room,
         project=PROJECT.id,
@@ -154,5 +167,5 @@ def _build_room_question(question: Question, options: Sequence[str]) -> RoomQues
         issues=(ChoiceIssue(name=_ISSUE, candidates=candidates),),
         participants=(_PERSON.uid, "sam"),
         asked_at=NOW,
+        searches=question.searches,
     )
-    return asked.replace(searches=question.searches) if "searches" in RoomQuestion.model_fields else asked

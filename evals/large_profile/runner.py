@@ -91,7 +91,7 @@ class Study:
                 await self._inspect_links(twin, cases)
                 for label, by_question in searches.items():
                     await self._ask_with_searches(twin, cases, label, by_question)
-                await self._ask_directly(twin, cases)
+                await self._ask_in_chat(twin, cases)
 
         self.figures |= {row: summarise(readings) for row, readings in self._readings.items()}
         if self._llm:
@@ -121,23 +121,21 @@ class Study:
     async def _ask_with_searches(
         self, twin: ProbedTwin, cases: Cases, label: str, searches: Mapping[str, tuple[str, ...]]
     ) -> None:
-        """Put each question to a room, and ask for a recommendation on it."""
+        """Put each question to a room, and ask for a brief and a recommendation on it."""
         questions = {name: question.replace(searches=searches[name]) for name, question in cases.questions.items()}
         rooms = await asyncio.gather(*(twin.probe_room(question, self._llm) for question in questions.values()))
+        briefs = await asyncio.gather(*(twin.probe_brief(question, self._llm) for question in questions.values()))
 
-        for (name, question), (prompts, ballot) in zip(questions.items(), rooms, strict=True):
+        for (name, question), (prompts, ballot), brief in zip(questions.items(), rooms, briefs, strict=True):
             advice = await twin.probe_advice(question.text, question.options, question.searches)
-            self._read_prompts(twin, cases, name, prompts | advice, f", {label}")
+            self._read_prompts(twin, cases, name, prompts | brief | advice, f", {label}")
             self._grades[len(twin.life)].update(grade_ballot(ballot, question.options))
 
-    async def _ask_directly(self, twin: ProbedTwin, cases: Cases) -> None:
-        """Ask for a brief on each question, and ask it in the chat. No LLM reads a question ahead of those."""
-        texts = [f"{question.text} {' / '.join(question.listed)}".strip() for question in cases.questions.values()]
-        briefs = [await twin.probe_brief(text) for text in texts]
-        chats = await twin.probe_chats(texts, self._llm)
-
-        for name, brief, (chat, answer) in zip(cases.questions, briefs, chats, strict=True):
-            self._read_prompts(twin, cases, name, {"brief": brief, "chat": chat})
+    async def _ask_in_chat(self, twin: ProbedTwin, cases: Cases) -> None:
+        """Ask each question in the person's own chat."""
+        chats = await twin.probe_chats([question.message for question in cases.questions.values()], self._llm)
+        for name, (chat, answer) in zip(cases.questions, chats, strict=True):
+            self._read_prompts(twin, cases, name, {"chat": chat})
             self._grades[len(twin.life)].update(grade_answer(answer, cases.planted[name]))
             if self._llm:
                 self.details.append({"size": len(twin.life), "question": name, "answer": answer.text})

@@ -45,6 +45,7 @@ class Reading(NamedTuple):
 
 def read_prompt(name: str, text: str, planted: Planted, cases: Cases, life: Sequence[Said]) -> Reading:
     """Find the person's statements in the text of the prompt with this name."""
+    name = name.removesuffix(" candidates")
     needed = [decisive for decisive in planted.list_decisive() if decisive.audience in _NEEDED.get(name, _ALL)]
     held = [decisive for decisive in needed if any(wording in text for wording in decisive.wordings)]
 
