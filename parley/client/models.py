@@ -1181,7 +1181,7 @@ class MemberBrief(Model):
     posts: list[parley.rooms.debate.Source] = Field(default_factory=list)
     """What they wrote to the project."""
     left_out: int = 0
-    """How many disclosed wants and posts were less relevant."""
+    """How many disclosed entries and posts were less relevant."""
     available: bool = True
     """False if their twin could not be reached."""
 
