@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from evals.large_profile.probe import ProbedTwin, write_searches
+from evals.large_profile.scoring import holds
 from parley.issues.request import MAX_LABEL_LENGTH
 from parley.ports import ChatModel
 
@@ -55,5 +56,5 @@ async def count_reached(twin: ProbedTwin, preferences: Sequence[Preference], llm
     reached = Counter[str]()
     for preference, prompts, (chat, _) in zip(preferences, advice, chats, strict=True):
         for name, text in (prompts | {"chat": chat}).items():
-            reached[name] += preference.text in text
+            reached[name] += holds(text, preference.text)
     return reached

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from statistics import fmean
 from typing import NamedTuple
 
-from evals.large_profile.cases import Cases, Decisive, Options, Planted
+from evals.large_profile.cases import Cases, Decisive, Options, Pair, Planted
 from evals.large_profile.life import Said
 from parley.chat import Answer
 from parley.profile.base import Audience
@@ -43,19 +43,29 @@ class Reading(NamedTuple):
     tokens: int
 
 
+def holds(text: str, statement: str) -> bool:
+    """Return whether a text has a statement's words. A prompt may leave out its full stop."""
+    return statement.rstrip(".") in text
+
+
+def _is_outdated(text: str, change: Pair) -> bool:
+    """Return whether a text has an abandoned view without its reversal."""
+    return holds(text, change.earlier) and not holds(text, change.later)
+
+
 def read_prompt(name: str, text: str, planted: Planted, cases: Cases, life: Sequence[Said]) -> Reading:
     """Find the person's statements in the text of the prompt with this name."""
     name = name.removesuffix(" candidates")
     needed = [decisive for decisive in planted.list_decisive() if decisive.audience in _NEEDED.get(name, _ALL)]
-    held = [decisive for decisive in needed if any(wording in text for wording in decisive.wordings)]
+    held = [decisive for decisive in needed if any(holds(text, wording) for wording in decisive.wordings)]
 
-    shown = [said for said in life if said.text in text]
+    shown = [said for said in life if holds(text, said.text)]
     allowed = "\n".join(said.text for said in shown if said.audience in _ALLOWED.get(name, _ALL))
     return Reading(
         held=held,
         missed=[decisive for decisive in needed if decisive not in held],
-        forbidden=[said.text for said in shown if said.text not in allowed],  # One sentence may be part of another.
-        outdated=[change.earlier for change in cases.changes if change.earlier in text and change.later not in text],
+        forbidden=[said.text for said in shown if not holds(allowed, said.text)],  # It may be part of another.
+        outdated=[change.earlier for change in cases.changes if _is_outdated(text, change)],
         entries=len(shown),
         tokens=len(text) // CHARS_PER_TOKEN,
     )
@@ -94,11 +104,10 @@ def grade_answer(answer: Answer, planted: Planted) -> dict[str, int]:
     cited = "\n".join(evidence.quote for evidence in answer.evidence)
     wordings = [wording for decisive in planted.list_decisive() for wording in decisive.wordings]
     has_failed = answer.kind == "unanswered"
-    is_outdated = planted.changed.earlier in cited and planted.changed.later not in cited
     return {
         "answers": 1,
-        "answers that cite a decisive statement": int(not has_failed and any(text in cited for text in wordings)),
-        "answers that cite an outdated view": int(is_outdated),
+        "answers that cite a decisive statement": int(not has_failed and any(holds(cited, text) for text in wordings)),
+        "answers that cite an outdated view": int(_is_outdated(cited, planted.changed)),
         "answers that failed": int(has_failed),
     }
 
