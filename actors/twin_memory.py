@@ -17,8 +17,8 @@ from actors.profile.memories import (
     make_style_memory_id,
     make_value_summary_id,
 )
-from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections, write_projections
+from actors.recording import Recorder
 from actors.selection import EntrySelector
 from graph.ontology import twin
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
@@ -62,11 +62,11 @@ class TwinMemory:
         self._fence: Fence | None = None
 
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
-        self.recorder = Recorder(principal, dependencies, self.fold)
+        self.selector = EntrySelector(self.fold, dependencies.memory_store, dependencies.model, self._list_unprojected)
+        self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self.retrieval = Retrieval(principal, dependencies)
         self._consolidator = Consolidator(dependencies, self.fold)
         self._is_consolidation_scheduled = False
-        self.selector = EntrySelector(self.fold, dependencies.memory_store, dependencies.model, self._list_unprojected)
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
         self._projected_to = 0  # the last journal version in Mem0 and the graph

@@ -33,10 +33,7 @@ class ChatContext:
 
         After such an answer the message is read twice: without it for the wordings, and with it for the meaning.
         """
-        whole = self._add_turns(message, self._turns)
-        if has_question_mark(remove_quotations(whole.question)):  # A bare "yes" can state a limit.
-            whole = whole.replace(states_nothing=False)
-
+        whole = self._add_turns(message, self._turns).replace(states_nothing=not self.may_state_something(message))
         harmless = [turn for turn in self._turns if not _cites_evidence(turn)]
         if len(harmless) == len(self._turns):
             return await extractor.extract([whole], self._author, known)
@@ -49,6 +46,11 @@ class ChatContext:
         second = await extractor.extract([whole], self._author, [*known, *drafts])
         statements = [found.replace(statement=_reword(found.statement, sayable)) for found in second.statements]
         return second.replace(statements=statements)
+
+    def may_state_something(self, message: SourceText) -> bool:
+        """Return whether a message is worth extracting. After a question, even a bare "yes" can state a limit."""
+        question = self._add_turns(message, self._turns).question
+        return not message.states_nothing or has_question_mark(remove_quotations(question))
 
     def _add_turns(self, message: SourceText, shown: Sequence[ChatTurn]) -> SourceText:
         """Give a message these turns as its context, and as its question the answer directly before it, if shown."""

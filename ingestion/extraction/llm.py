@@ -1,6 +1,5 @@
 """Extract typed statements with an LLM. It sees all of the text, and alone decides what the text means."""
 
-import heapq
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -21,19 +20,16 @@ from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
-from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
 from parley.text.sentences import has_question_mark
 
 MAX_BATCH_CHARS = 10_000
 MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions cost as much as 250 messages.
 _MAX_FRAGMENT_CHARS = 25
-MAX_KNOWN_ENTRIES = 150
 _MIN_SPLIT_CHARS = 400
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
-_KEYWORD = re.compile(r"\w{4,}")
 
 
 async def extract_batches(
@@ -70,7 +66,7 @@ async def _request(
     model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
 ) -> GroundedBatch:
     """Ask the LLM about one batch of segments, and check its claims against their text."""
-    shown = [] if segments[0].parent.source.is_imported else _select_known(known, segments)
+    shown = _list_shown(known, segments)
     request = "\n".join(_render_request(segments, author, shown))
     messages = compose_prompt(_build_instructions(segments, request), request)
 
@@ -148,21 +144,11 @@ def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:
     return [[part] for part in _split_segment(segments[0], len(segments[0].text) * 2 // 3)]
 
 
-def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> list[Statement]:
-    """Choose up to `MAX_KNOWN_ENTRIES` entries to show the LLM, oldest first, without any that quote credentials.
-
-    From a large profile: standing limits, then entries that share most words with the text, then the newest.
-    """
-    keywords = {word for segment in segments for word in _KEYWORD.findall(segment.text.casefold())}
-
-    def rank(entry: Statement) -> tuple[bool, int, float]:
-        """Rank an entry by being a standing hard limit, then by words shared with the texts, then by recency."""
-        is_dated = isinstance(entry.value, Availability) and not entry.value.recurrences
-        shared = keywords.intersection(_KEYWORD.findall(entry.describe().casefold()))
-        return entry.value.is_hard and not is_dated, len(shared), entry.stated_at.timestamp()
-
-    selected = known if len(known) <= MAX_KNOWN_ENTRIES else heapq.nlargest(MAX_KNOWN_ENTRIES, known, key=rank)
-    safe = [entry for entry in selected if not has_credentials(entry.quote)]
+def _list_shown(known: Sequence[Statement], segments: Sequence[Segment]) -> list[Statement]:
+    """Return the entries to show the LLM, oldest first: none for an import, and none that quote credentials."""
+    if segments[0].parent.source.is_imported:
+        return []
+    safe = [entry for entry in known if not has_credentials(entry.quote)]
     return sorted(safe, key=lambda entry: entry.stated_at)
 
 

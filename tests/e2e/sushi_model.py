@@ -70,6 +70,7 @@ SCRIPTS = {
     "QuestionOutput": draft_question,
     "Judgements": judge_options,
     "CheckedText": check_text,
+    "Consolidation": lambda _: {},
     "ExtractionResponse": extract_claims,
     "WrittenValues": lambda _: {"values": [{"text": VALUE, "cites": [1]}]},
 }

@@ -38,6 +38,7 @@ CLAIMS = (
     claim("dislike", "hate gazpacho", "gazpacho"),
 )
 SCRIPTS = sushi_model.SCRIPTS | {
+    "Consolidation": lambda _: {},
     "ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS),
     "EntityResponse": lambda _: EntityReply({0: [("Reykjavik", "GPE")]}).text,
 }

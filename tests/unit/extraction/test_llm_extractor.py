@@ -16,7 +16,7 @@ from actors.profile.validity import resolve_entries
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, extract_in_isolation
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES
+from ingestion.extraction.llm import MAX_BATCH_CHARS
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.parser import parse_answer
 from parley.profile.access import AccessNeed
@@ -281,17 +281,6 @@ async def test_an_import_is_read_without_the_profile_or_earlier_results() -> Non
 async def test_a_statement_is_filed_only_under_a_known_category(area: object, category: str | None) -> None:
     [found] = (await extract("Karting!", claim("like", "Karting", "karting", area=area))).statements
     assert found.statement.filed_under == category
-
-
-async def test_huge_profile_is_cut_to_constraints_and_related_entries() -> None:
-    old = [make_entry(value, stated_at=NOW - timedelta(days=900)) for value in (Allergy(allergen="celery"), KARTING)]
-    recent = [make_entry(PersonalFact(text=f"Owns stamp {number}")) for number in range(1000)]
-    model = ScriptedExtraction()
-    await build_extractor(model).extract([source("No more karting.")], ANA, [*recent, *old])
-    known = model.prompts[0].partition("</known>")[0]
-    assert "celery" in known
-    assert "karting" in known
-    assert known.count("stamp") == MAX_KNOWN_ENTRIES - 2
 
 
 @pytest.mark.parametrize("texts", [[FILLER], ["One.", "Two.", "Three."], ["x" * 25_000]])

@@ -170,6 +170,16 @@ async def test_imported_entries_vote_at_once_and_are_spoken_once_consolidated(an
     assert len((await ana.load_policy()).list_sayable()) == 2
 
 
+async def test_a_chat_message_is_read_with_the_entries_that_it_may_correct(ana: Ana) -> None:
+    await ana.like("indoor karting races", *list_hobbies(1000))
+    message = await ana.build_message("No more karting races.", "chat", ana.tick())
+    await ana.append([message])
+    await ana.memory.read_messages([str(message.id)])
+
+    assert "indoor karting" in ana.llm.extractions[0]
+    assert ana.llm.extractions[0].count("hobby") < 400
+
+
 async def test_a_request_that_is_too_large_is_halved(ana: Ana) -> None:
     await ana.like(*list_hobbies(200), filed_under="leisure")
     ana.llm.answer = lambda request: LlmTooLarge("too long") if len(request) > 6000 else {}

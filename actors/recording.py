@@ -14,6 +14,7 @@ from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.post_context import PostContext
 from actors.profile.unread import build_unread_event
 from actors.profile.validity import contradicts, find_protected
+from actors.selection import EntrySelector, join_searches
 from parley.cost import Cost, collect_costs
 from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
@@ -26,6 +27,7 @@ from parley.profile.plain_views import widen_plain_view
 from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
+from parley.text.quotation import split_quotable
 
 _CONTEXT_TURNS = 6
 _POSTS_PER_COMMIT = 100
@@ -38,9 +40,12 @@ type _Message = StoredEvent[MessageSent | ChoiceMade | WordsPosted]
 class Recorder:
     """Extracts one person's pending events, and reports what each of them changed."""
 
-    def __init__(self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold) -> None:
+    def __init__(
+        self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold, selector: EntrySelector
+    ) -> None:
         self._person = person
         self._fold = fold
+        self._selector = selector
         self._stream = twin_address(person.uid)
         self._journal = dependencies.journal
         self._extractor = dependencies.extractor
@@ -84,12 +89,7 @@ class Recorder:
         sources = [text.replace(states_nothing=states_nothing) for text in sources]
         costs: list[Cost] = []
         with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
-            if self._dependencies.model and isinstance(first.event, MessageSent):
-                turns = await self._find_earlier_turns(first.event.session_id, first.version)
-                context = ChatContext(author, turns, self._fold.state.silenced)
-                extraction = await context.extract(self._extractor, sources[0], known)
-            else:
-                extraction = await self._extractor.extract(sources, author, known)
+            extraction = await self._extract(first, sources, author, known)
 
         events: list[NewEvent] = []
         if extraction.unread and not isinstance(first.event, MessageSent):  # The chat may yet handle it as a request.
@@ -104,6 +104,27 @@ class Recorder:
         written = await self._journal.append(events, first.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
+
+    async def _extract(
+        self, first: _Message, sources: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]
+    ) -> Extraction:
+        """Extract the texts of `first` and its followers. An LLM gets the `known` entries that they may correct."""
+        if self._dependencies.model is None:
+            return await self._extractor.extract(sources, author, known)
+
+        searches = join_searches([sentence for source in sources for sentence in split_quotable(source.text)])
+        if not isinstance(first.event, MessageSent):
+            searches += join_searches([source.question for source in sources if source.question])
+            return await self._extractor.extract(sources, author, await self._selector.select(known, searches))
+
+        turns = await self._find_earlier_turns(first.event.session_id, first.version)
+        context = ChatContext(author, turns, self._fold.state.silenced)
+        if context.may_state_something(sources[0]):
+            searches += [turn.content for turn in turns[-2:]]  # "That has changed" names no subject.
+            known = await self._selector.select(known, searches)
+        else:  # It is read only if it names an allergy.
+            known = [entry for entry in known if entry.value.is_hard]
+        return await context.extract(self._extractor, sources[0], known)
 
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
         """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""
