@@ -9,7 +9,7 @@ from evals.large_profile.cases import Question
 from evals.large_profile.life import Said
 from evals.large_profile.models import Recording, RecordingModel, record_requests
 from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.job import build_parser
+from negotiation.parsing.job import PARSE
 from parley.chat import Answer
 from parley.clock import FixedClock
 from parley.identity import derive_id
@@ -96,6 +96,7 @@ class ProbedTwin(VolatileTwin):
         proposal = Option(id="proposal", choices=(choice,), wording=f"We have decided: {worse}.")
         with record_requests() as check:
             await self.twin.cast_ballot(debated.replace(mediated=proposal), [proposal.wording])
+        check.requests = [text for text in check.requests if text not in rating.requests]  # A room caches the ballot.
 
         prompts = {"position": position.text, "reply": reply.text, "ballot": rating.text, "check": check.text}
         return prompts | _describe_choice("note", opening.note, position), ballot
@@ -138,7 +139,7 @@ class ProbedTwin(VolatileTwin):
 async def write_searches(llm: ChatModel, question: str, options: Sequence[str] = ()) -> tuple[str, ...]:
     """Return the searches that the product's reader of questions writes. Raises LlmError."""
     issue = IssueRequest(name=_ISSUE, options=tuple(OptionRequest(label=label) for label in options))
-    parsed = await build_parser(llm).parse(ParseRequest(question=question, issues=(issue,), asked_at=NOW))
+    parsed = await PARSE.run(llm, ParseRequest(question=question, issues=(issue,), asked_at=NOW))
     return parsed.searches
 
 
