@@ -15,7 +15,8 @@ from pydantic import Field
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
-from actors.selection import SHORTLIST, EntrySelector
+from actors.relevance import SHORTLIST
+from actors.selection import EntrySelector
 from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers

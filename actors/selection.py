@@ -5,24 +5,21 @@ fit a budget, all go in. Otherwise the hard limits do, and the entries that Mem0
 """
 
 import logging
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
 from itertools import batched
 from math import ceil
 from uuid import UUID
 
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import stands_in
-from actors.prompts import SEARCHES_PROMPT, SHORTLIST_PROMPT
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.errors import LlmError, RetrievalError
 from parley.identity import derive_id
 from parley.iterables import interleave, take_within
-from parley.llm.answers import ask, ask_and_read, compose_prompt, get_numbered
-from parley.llm.job import Job
-from parley.ports import ChatModel, MemoryStore
+from parley.ports import MemoryStore
 from parley.profile.entries import ProfileEntry
-from parley.profile.lines import MAX_DETAILED, estimate_tokens, sort_by_date
-from parley.records import Value
+from parley.profile.lines import MAX_DETAILED, estimate_tokens
 from parley.rooms.question import RoomQuestion
 
 log = logging.getLogger(__name__)
@@ -38,6 +35,8 @@ _MAX_CACHED_SEARCHES = 200
 _HITS = 60
 _HITS_OF_FEW = 400
 _FEW_SEARCHES = 6
+
+_FUSION_OFFSET = 3  # It is small, so that the best hits of one search outweigh the middling hits of many.
 
 
 def select_entries(
@@ -87,12 +86,21 @@ def join_searches(texts: Sequence[str]) -> list[str]:
     return [", ".join(group) for group in batched(texts, per_search)]
 
 
+def _fuse(rankings: Sequence[Sequence[str]]) -> list[str]:
+    """Merge rankings of IDs by reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009)."""
+    scores: defaultdict[str, float] = defaultdict(float)
+    for ranking in rankings:
+        for rank, id in enumerate(ranking):
+            scores[id] += 1 / (_FUSION_OFFSET + rank)
+    return sorted(scores, key=lambda id: -scores[id])
+
+
 class EntrySelector:
     """Searches one person's entries and choices in their Mem0 namespace.
 
     Args:
         store: Without one, or while it is unavailable, shared words decide.
-        model: Writes searches for a question that has none.
+        expand: Has an LLM write searches for a question and its options. Raises LlmError.
         list_unindexed: Returns the journal IDs that the store has yet to get.
     """
 
@@ -100,12 +108,12 @@ class EntrySelector:
         self,
         fold: ProfileFold,
         store: MemoryStore | None = None,
-        model: ChatModel | None = None,
+        expand: Callable[[str, Sequence[str]], Awaitable[Sequence[str]]] | None = None,
         list_unindexed: Callable[[], Collection[str]] = tuple,
     ) -> None:
         self._fold = fold
         self._store = store
-        self._model = model
+        self._expand = expand
         self._list_unindexed = list_unindexed
         self._hits: dict[UUID, list[str]] = {}  # by the hash of a search, since a room's steps repeat theirs
 
@@ -132,17 +140,17 @@ class EntrySelector:
         There are none if the whole profile fits a prompt, or if no LLM answers.
         """
         current = self._fold.profile.current
-        if self._model is None or len(take_within(current, estimate_tokens, BUDGET_TOKENS)) == len(current):
+        if self._expand is None or len(take_within(current, estimate_tokens, BUDGET_TOKENS)) == len(current):
             return ()
         try:
-            return await WRITE_SEARCHES.run(self._model, question, options)
+            return join_searches(await self._expand(question, options))
         except LlmError:  # The call for which they are meant reports an outage.
             return ()
 
     async def rank(self, searches: Sequence[str]) -> list[str]:
         """Return the IDs of the entries and choices that are nearest to the searches, best first.
 
-        The searches take turns, so that no option crowds out the others. What Mem0 has yet to get takes a turn too.
+        What Mem0 has yet to get is ranked by its words, and counts like the result of one more search.
         An entry that has ended comes right after the one that holds instead, whatever that one's words.
         """
         profile = self._fold.profile
@@ -155,7 +163,7 @@ class EntrySelector:
         rankings.append(self._rank_by_words(unranked, searches))
 
         ranking: list[str] = []
-        for id in dict.fromkeys(interleave(rankings)):
+        for id in _fuse(rankings):
             if entry := profile.by_id.get(id):
                 ranking.append(profile.find_latest(entry).id)
             ranking.append(id)
@@ -200,43 +208,3 @@ class EntrySelector:
         for id, text in texts.items():
             index.add(id, text)
         return list(sort_by_ranking(texts, list(index.search(" ".join(searches)))))
-
-
-class WrittenSearches(Value):
-    """Searches in a person's profile."""
-
-    searches: tuple[str, ...] = ()
-
-
-async def _write_searches(model: ChatModel, question: str, options: Sequence[str]) -> Sequence[str]:
-    """Have the LLM write searches for a question. It sees nothing of the person."""
-    messages = compose_prompt(SEARCHES_PROMPT, {"question": question, "options": options})
-    return join_searches((await ask(model, messages, WrittenSearches)).searches)
-
-
-WRITE_SEARCHES = Job("parse", llm=_write_searches)
-
-
-class EntryShortlist(Value):
-    """The entries that bear on a question, the most decisive first."""
-
-    bearing: tuple[int, ...]
-
-
-async def _shortlist(
-    model: ChatModel, question: Mapping[str, object], entries: Sequence[ProfileEntry]
-) -> list[ProfileEntry]:
-    """Have the LLM pick, by their wordings, the entries that bear on a `question`, the most decisive first."""
-    oldest_first = sort_by_date(entries)
-    wordings = {number: entry.wording for number, entry in enumerate(oldest_first, 1)}
-
-    def read(answer: EntryShortlist) -> list[ProfileEntry]:
-        """Resolve the numbers to their entries. Raises ValueError for an unknown one."""
-        return [get_numbered(oldest_first, number, "entry") for number in dict.fromkeys(answer.bearing)]
-
-    messages = compose_prompt(SHORTLIST_PROMPT, {**question, "entries": wordings})
-    return await ask_and_read(model, messages, EntryShortlist, read)
-
-
-SHORTLIST = Job("debate", llm=_shortlist)
-"""Cuts a selection down to a note or a brief, whose reader must get only what bears on the question."""

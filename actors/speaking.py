@@ -14,7 +14,8 @@ from actors.matching.offline import find_likes, rate_option, select_candidates
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
-from actors.selection import SHORTLIST, EntrySelector, join_searches, select_entries
+from actors.relevance import SHORTLIST
+from actors.selection import EntrySelector, join_searches, select_entries
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting

@@ -155,8 +155,9 @@ class TwinChat:
 
         fresh: list[Memory] = []
         if self._dependencies.model or sent.tool or not is_owner or needs_search(sent.content, fold.name):
+            written = await self._memory.selector.write_searches(sent.content) if is_owner and not sent.tool else ()
             fresh = await self._load_fresh(message)
-            found = await self._retrieve(search, fresh)
+            found = await self._retrieve(search, fresh, written)
         else:
             found = Retrieved(turns=await self._retrieval.load_turns(search))
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
@@ -304,12 +305,17 @@ class TwinChat:
         earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, earlier)]
 
-    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        """Search the stores, and add those of the latest `fresh` memories that the sender may see."""
+    async def _retrieve(
+        self, search: RetrievalRequest, fresh: Sequence[Memory], written: Sequence[str] = ()
+    ) -> Retrieved:
+        """Search the stores, and add those of the latest `fresh` memories that the sender may see.
+
+        `written` are an LLM's further searches for profile entries.
+        """
         found = await self._retrieval.gather(search)
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
         if self._dependencies.model:  # Code reads all entries.
-            found.nearest = await self._memory.selector.rank([search.text])
+            found.nearest = await self._memory.selector.rank([search.text, *written])
         return found
 
     def _build_toolbox(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from functools import partial
 
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
@@ -19,6 +20,7 @@ from actors.profile.memories import (
 )
 from actors.reconciliation import repair_projections, write_projections
 from actors.recording import Recorder
+from actors.relevance import WRITE_SEARCHES
 from actors.selection import EntrySelector
 from graph.ontology import twin
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
@@ -62,7 +64,8 @@ class TwinMemory:
         self._fence: Fence | None = None
 
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
-        self.selector = EntrySelector(self.fold, dependencies.memory_store, dependencies.model, self._list_unprojected)
+        expand = partial(WRITE_SEARCHES.run, dependencies.model) if dependencies.model else None
+        self.selector = EntrySelector(self.fold, dependencies.memory_store, expand, self._list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self.retrieval = Retrieval(principal, dependencies)
         self._consolidator = Consolidator(dependencies, self.fold)

@@ -10,7 +10,7 @@ from typing import override
 
 import numpy as np
 
-from actors.selection import EntryShortlist, WrittenSearches
+from actors.relevance import EntryShortlist, WrittenSearches
 from memory.encoders.embedding import LocalEmbedder
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value

@@ -10,8 +10,9 @@ SEARCHES_NOTE = """\
 Write twelve `searches`. Each finds, by meaning, statements in a person's years of notes that could decide their \
 answer without naming the question or an option. So think of what each answer would mean in practice, and of the \
 tastes, habits, values, skills, fears, duties and past experiences that would speak for or against it. Write each as \
-such a statement, in English, of three to eight words, and each on another subject. For "Shall we move the office to \
-the suburbs?": "I cycle to work", "I fetch my children from school", "Noise ruins my concentration"."""
+such a statement, in English, of three to eight words, and each on another concrete subject, never a heading such as \
+"my preferences". For "Shall we move the office to the suburbs?": \
+"I cycle to work", "I fetch my children from school", "Noise ruins my concentration"."""
 """Part of each prompt that reads a question for twins. `actors.selection` runs the searches."""
 
 REPAIR_REQUEST = "That does not fit: {problem}. Send the whole answer again, corrected, and no more."

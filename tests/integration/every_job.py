@@ -15,7 +15,7 @@ from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.suggestions import SUGGEST
-from actors.selection import SHORTLIST, WRITE_SEARCHES
+from actors.relevance import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name

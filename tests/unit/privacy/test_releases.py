@@ -1,6 +1,7 @@
 """A twin speaks from a source only where it is released. The scripted LLM repeats every marked word that it reads."""
 
 from dataclasses import replace
+from typing import Any
 from unittest.mock import AsyncMock, patch
 
 import pytest
@@ -23,6 +24,7 @@ from parley.rooms.question import RoomQuestion
 from serving.api.disclosure_log import collect_words, read_speech
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.actors.world import NOW, PROJECT
+from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import DIARY, Group, find_scores
 
 SUSHI = "I love sushi, because of zqxreason."
@@ -110,8 +112,12 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     assert {way: find_markers(str(words)) for way, words in said.items()} == dict.fromkeys(said, told)
 
 
-@pytest.mark.parametrize("model", [None, EchoModel()], ids=["offline", "llm"])
-async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana, model: EchoModel | None) -> None:
+def shortlist_sushi(data: Any) -> object:
+    return {"bearing": [number for number, wording in data["entries"].items() if "sushi" in wording]}
+
+
+@pytest.mark.parametrize("model", [None, ScriptedModel(shortlist_sushi)], ids=["offline", "llm"])
+async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana, model: ScriptedModel | None) -> None:
     await ana.read(like("sushi", SUSHI))
     await ana.read(like("static typing", "Types help."))
     await ana.read(

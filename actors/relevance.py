@@ -1,0 +1,51 @@
+"""What an LLM adds to `actors.selection`: searches beforehand, and a shortlist afterwards."""
+
+from collections.abc import Mapping, Sequence
+
+from actors.prompts import SEARCHES_PROMPT, SHORTLIST_PROMPT
+from parley.llm.answers import ask, ask_and_read, compose_prompt, get_numbered
+from parley.llm.job import Job
+from parley.ports import ChatModel
+from parley.profile.entries import ProfileEntry
+from parley.profile.lines import sort_by_date
+from parley.records import Value
+
+
+class WrittenSearches(Value):
+    """Searches in a person's profile."""
+
+    searches: tuple[str, ...] = ()
+
+
+async def _write_searches(model: ChatModel, question: str, options: Sequence[str]) -> Sequence[str]:
+    """Have the LLM write searches for a question. It sees nothing of the person."""
+    messages = compose_prompt(SEARCHES_PROMPT, {"question": question, "options": options})
+    return (await ask(model, messages, WrittenSearches)).searches
+
+
+WRITE_SEARCHES = Job("parse", llm=_write_searches)
+
+
+class EntryShortlist(Value):
+    """The entries that bear on a question, the most decisive first."""
+
+    bearing: tuple[int, ...]
+
+
+async def _shortlist(
+    model: ChatModel, question: Mapping[str, object], entries: Sequence[ProfileEntry]
+) -> list[ProfileEntry]:
+    """Have the LLM pick, by their wordings, the entries that bear on a `question`, the most decisive first."""
+    oldest_first = sort_by_date(entries)
+    wordings = {number: entry.wording for number, entry in enumerate(oldest_first, 1)}
+
+    def read(answer: EntryShortlist) -> list[ProfileEntry]:
+        """Resolve the numbers to their entries. Raises ValueError for an unknown one."""
+        return [get_numbered(oldest_first, number, "entry") for number in dict.fromkeys(answer.bearing)]
+
+    messages = compose_prompt(SHORTLIST_PROMPT, {**question, "entries": wordings})
+    return await ask_and_read(model, messages, EntryShortlist, read)
+
+
+SHORTLIST = Job("debate", llm=_shortlist)
+"""Cuts a selection down to a note or a brief, whose reader must get only what bears on the question."""
