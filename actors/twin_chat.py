@@ -25,6 +25,7 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.offline.generator import needs_search
 from actors.chat.offline.greetings import strip_greeting
+from actors.chat.portrait import count_messages
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.tool_calls import parse_call
@@ -331,7 +332,13 @@ class TwinChat:
             """Find the decisions in the sender's projects that held at a time, best match first."""
             return await self._retrieval.search_decisions(search, query, at)
 
-        return Toolbox(self._dependencies, search_again, search_decisions)
+        async def find_chats(name: str) -> AnswerRequest:
+            """Return a request with excerpts of the owner's chats with somebody, and their extent as its results."""
+            written, excerpts = await self._retrieval.find_chats(name)
+            request = build_request(search, excerpts, self._memory.fold, self._dependencies.clock.now())
+            return request.add_results(*count_messages(written, request))
+
+        return Toolbox(self._dependencies, search_again, search_decisions, find_chats)
 
     def _build_sink(self, sent: MessageSent) -> TextSink:
         """Return a function that publishes pieces of an answer on the message's channel."""

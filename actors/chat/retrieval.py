@@ -8,12 +8,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import accumulate, batched, islice
-from math import sumprod
+from math import ceil, sumprod
 
 from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
 from actors.chat.sayable import Sayable
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.citations import contains_words
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
@@ -36,6 +37,8 @@ MAX_MEMORIES = 30
 _MAX_TURNS = 200  # The prompt takes as many of them as fit.
 _RECENT_TURNS = 6
 _MAX_NEAR_CITED = 8
+_EXCERPTS = 10  # of the chats with one person
+_EXCERPT_NEIGHBOURS = 4
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
@@ -219,6 +222,23 @@ class Retrieval:
         found.missing += own.missing + shared.missing
         log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - started), 1)})
         return found
+
+    async def find_chats(self, name: str) -> tuple[list[Evidence], Retrieved]:
+        """Return all that somebody wrote in the owner's files, and excerpts of those chats from first to last.
+
+        What two people are to each other shows in how they talk, which no search words find. Raises `RetrievalError`.
+        """
+        namespace = await self.load_namespace()
+        by_others = [memory for memory in namespace.known.values() if memory.metadata.get("speaker")]
+        written = [memory for memory in by_others if contains_words(memory.metadata["speaker"], name)]
+        written.sort(key=lambda memory: memory.metadata["created_at"])
+
+        excerpts = Retrieved()
+        step = max(1, ceil(len(written) / _EXCERPTS))
+        for message in (*written[-1:], *written[::step]):
+            excerpt = [message, *islice(namespace.find_surrounding([message]), _EXCERPT_NEIGHBOURS)]
+            excerpts.add(excerpts.register(memory) for memory in excerpt if not has_credentials(memory.text))
+        return [cite_memory(memory) for memory in written], excerpts
 
     async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""

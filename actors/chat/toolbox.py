@@ -9,11 +9,15 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest
 from actors.chat.offline.availability import describe_availability
 from actors.chat.offline.generator import DONT_KNOW, search_everything
+from actors.chat.portrait import describe_name, list_category, list_changes
 from actors.chat.workspace import (
     GUEST_TOOLS,
     CheckCalendar,
     ExplainDecision,
+    ListChanges,
+    ListEntries,
     ListWaiting,
+    LookUpName,
     ParticipantReport,
     Recommend,
     SearchDecisions,
@@ -24,8 +28,10 @@ from actors.chat.workspace import (
 from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries
+from graph.ontology import PREFERENCE_RELATIONS, Relation, twin
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
+from parley.identity import person_group
 from parley.iterables import interleave
 from parley.ports import Tool
 from parley.profile.description import format_day
@@ -39,6 +45,8 @@ _MAX_OPTIONS = 24
 _MAX_QUOTE_CHARS = 120
 _MAX_MATCHES = 8  # decisions, with a query
 _MAX_LISTED = 20  # decisions, without a query
+_MAX_RELATED = 40
+_LIFETIME_DAYS = 36_500
 
 
 @dataclass(frozen=True)
@@ -48,11 +56,13 @@ class Toolbox:
     Attributes:
         search: Retrieves for another text, with the rights of the same sender.
         search_decisions: Finds the decisions for a text that held at a time, with the same rights.
+        find_chats: Retrieves the chats with somebody, by their name. It is for the owner only.
     """
 
     dependencies: TwinDependencies
     search: Callable[[str], Awaitable[AnswerRequest]]
     search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
+    find_chats: Callable[[str], Awaitable[AnswerRequest]]
 
     async def list_targets(self, request: AnswerRequest) -> Sequence[Mapping[str, object]]:
         """Describe the owner's projects and rooms. A guest gets none."""
@@ -64,6 +74,8 @@ class Toolbox:
 
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
+        if isinstance(tool, LookUpName) and request.is_owner:
+            request = await self._add_texts(tool.name, request)
         if not isinstance(tool, SearchMemory):
             return request.add_results(*await self._read_or_explain(tool, request, in_full=True))
 
@@ -87,6 +99,34 @@ class Toolbox:
         if reply is None:
             return Answer(text=DONT_KNOW, kind="unknown")
         return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
+
+    async def _add_texts(self, name: str, request: AnswerRequest) -> AnswerRequest:
+        """Return the request with the texts that have a name in them, and with the chats with whoever bears it."""
+        request = await self.look_up(SearchMemory(query=name), request)
+        try:
+            chats = await self.find_chats(name)
+        except RetrievalError:
+            return request.add_results(ToolResult("The chats could not be searched just now."))
+
+        passages = {passage.evidence.id: passage for passage in interleave([chats.passages, request.passages])}
+        return replace(request.add_results(*chats.results), passages=list(passages.values()))
+
+    async def _find_related(self, topic: str, request: AnswerRequest) -> list[str]:
+        """Return the IDs of the entries whose relations in the graph, present or ended, are closest to a topic."""
+        person = request.profile.person
+        try:
+            facts = await self.dependencies.graph.search(
+                person_group(person),
+                topic,
+                anchor=twin(person, request.profile.name),
+                at=request.now,
+                grace_days=_LIFETIME_DAYS,
+                limit=_MAX_RELATED,
+                relations=[*PREFERENCE_RELATIONS, Relation.KNOWS, Relation.SKILLED_IN],
+            )
+        except RetrievalError:  # The profile still has the entries that name the topic.
+            return []
+        return [fact.evidence_id for fact in facts]
 
     async def _read_or_explain(
         self, tool: Tool, request: AnswerRequest, *, in_full: bool = False
@@ -119,6 +159,12 @@ class Toolbox:
             return [ToolResult(reply.text, reply.evidence) for reply in replies]
         if isinstance(tool, SearchDecisions):
             return await self._list_decisions(tool, request)
+        if isinstance(tool, ListEntries):
+            return list_category(tool.category, request)
+        if isinstance(tool, ListChanges):
+            return list_changes(tool.topic, await self._find_related(tool.topic, request), request)
+        if isinstance(tool, LookUpName):
+            return describe_name(tool.name, await self._find_related(tool.name, request), request)
 
         workspace = await self.dependencies.open_workspace()
         person = request.asker

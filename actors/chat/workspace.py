@@ -9,6 +9,7 @@ from pydantic import Field, model_validator
 
 from parley.chat import Answer, AnswerKind, PageLink, PickList
 from parley.ports import Tool
+from parley.profile.categories import EntryCategory
 from parley.records import Evidence
 from parley.rooms.ballots import Rating
 
@@ -60,8 +61,26 @@ class ListWaiting(Tool):
     """List the questions, votes, invitations and unread results that wait for the person."""
 
 
+class ListEntries(Tool):
+    """List a whole category of the person's profile, such as all their skills or all the people in their life."""
+
+    category: EntryCategory
+
+
+class ListChanges(Tool):
+    """List the tastes, views and circumstances that the person no longer has, with what ended each and when."""
+
+    topic: str = Field(default="", max_length=200, description="In English. Leave it empty for all, the latest first.")
+
+
+class LookUpName(Tool):
+    """Gather what is known of somebody or something: the person's relation to them, its history, and their chats."""
+
+    name: str = Field(min_length=1, max_length=200, description='Only the name, such as "Sam" or "coffee".')
+
+
 GUEST_TOOLS = (SearchMemory, SearchDecisions, CheckCalendar)
-OWNER_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting)
+OWNER_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting, ListEntries, ListChanges, LookUpName)
 
 
 @dataclass(frozen=True)

@@ -2435,7 +2435,9 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting."""
+    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting,
+    list_entries, list_changes, look_up_name.
+    """
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
 

@@ -8,6 +8,7 @@ import pytest
 from graph.graphiti_graph import GraphitiGraph
 from parley.events.twin import EntriesLinked, LinkAnswered, Retracted
 from parley.profile.tastes import Preference
+from tests.unit.actors.chat.support import ScriptedModel, call, read_items
 from tests.unit.actors.world import TwinWorld
 
 
@@ -44,3 +45,14 @@ async def test_an_edge_ends_with_its_view_and_holds_again_without_the_link(graph
     await world.append(undo if reversal == "undo" else Retracted(ids=(tea,)))
     await world.twin("ana")  # A new instance does not know what the last one wrote.
     assert await list_ends(graph) == {"coffee": None, "espresso": None}
+
+
+async def test_the_graph_finds_a_change_of_long_ago_by_its_topic(graph: GraphitiGraph) -> None:
+    model = ScriptedModel(*call("look_up_name", name="strong coffees"), "Hm. [chat]")
+    world = TwinWorld({"ana": "Ana"}, model)
+    world.dependencies = replace(world.dependencies, graph=graph)
+    await world.add_entry(
+        Preference(subject="coffee", score=1), 2018, valid_until=datetime(2019, 1, 1, tzinfo=UTC), was_ended=True
+    )
+    await world.chat("ana", "Did I ever like those?")
+    assert read_items(model.prompts[-1])[-1]["result"].startswith("Formerly: 2018-05-01: Loves coffee, until")

@@ -40,6 +40,10 @@ def read_items(prompt: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in prompt.splitlines() if line.startswith('{"id"')]
 
 
+def call(name: str, /, **arguments: object) -> list[Script]:
+    return ["[tools]", json.dumps({"calls": [{"name": name, "arguments": arguments}]})]
+
+
 def script_citation(answer: str, words: str) -> Script:
     """Script an answer that cites the first item with these words."""
 

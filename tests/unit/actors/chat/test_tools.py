@@ -1,6 +1,5 @@
 """Who can use which tool. Every model output here is scripted."""
 
-import json
 from dataclasses import replace
 from unittest.mock import AsyncMock
 
@@ -9,12 +8,8 @@ import pytest
 from actors.chat.workspace import ParticipantReport, ToolResult, Workspace
 from parley.chat import PageLink
 from parley.records import Evidence
-from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send
+from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, read_items, send
 from tests.unit.actors.world import TwinWorld
-
-
-def call(name: str, **arguments: object) -> list[Script]:
-    return ["[tools]", json.dumps({"calls": [{"name": name, "arguments": arguments}]})]
 
 
 def set_up(*script: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
