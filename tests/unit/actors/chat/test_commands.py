@@ -215,12 +215,15 @@ async def test_forgotten_text_never_reaches_the_llm_again(source: str, cites: bo
     assert "hiking" in model.prompts[-1]
 
 
-async def test_forgotten_text_does_not_reach_the_extractor_in_an_earlier_answer(world: TwinWorld) -> None:
+async def test_a_forgotten_message_does_not_reach_the_extractor_as_context() -> None:
+    forget = script_command("forget", "Forget my mauve gate", "mauve")
+    world = make_world(ScriptedModel("[statement]", "It is mauve.", *forget, "Hello. [chat]"))
     await send(world, "The gate is mauve.", "What colour is the gate?")
     extract = AsyncMock(wraps=world.dependencies.extractor.extract)
     world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=extract))
     await send(world, "Forget my mauve gate.", "Hello")
-    assert ["mauve" in call.args[0][0].context for call in extract.await_args_list] == [True, False]
+    sources = [call.args[0][0] for call in extract.await_args_list]
+    assert ["mauve" in source.context + source.question for source in sources] == [True, False]
 
 
 async def test_no_rule_detects_a_command_that_the_llm_did_not() -> None:
