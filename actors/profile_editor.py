@@ -8,6 +8,7 @@ from actors.dependencies import TwinDependencies
 from actors.matching.occasions import judge_occasions
 from actors.profile.corrections import (
     build_correction,
+    build_link_answer,
     find_entry,
     find_repetitions,
     plan_confirmation,
@@ -16,6 +17,7 @@ from actors.profile.corrections import (
 )
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
+from actors.profile.link_review import ask_about_links, read_answer
 from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
 from actors.rating.ballot import select_listed
@@ -26,6 +28,7 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     LimitsConfirmed,
+    LinkAnswered,
     ReleaseChanged,
     Retracted,
     TwinEvent,
@@ -102,8 +105,33 @@ class ProfileEditor:
             await self._memory.commit(events, transaction)
 
     async def list_questions(self) -> list[Question]:
-        """List what the twin asks its person because of unread text."""
-        return ask_about_unread(await self._memory.profile())
+        """List what the twin asks its person about unread text and, once no import is running, about links."""
+        profile = await self._memory.profile()
+        about_links = ask_about_links(profile)
+        if about_links and await self._dependencies.is_importing(self._uid):
+            about_links = []
+        return [*ask_about_unread(profile), *about_links]
+
+    async def answer_changes(self, question: str, answer: str) -> None:
+        """Settle all links that wait. Raises RequestError (409, 422): see `read_answer`."""
+        async with self._edit_lock:
+            await self.answer_links(read_answer(await self._memory.profile(), question, answer))
+
+    async def undo_link(self, first: str, second: str) -> None:
+        """Undo any link between the entries with these IDs. Safe to retry. Raises RequestError (404)."""
+        profile = await self._memory.profile()
+        find_entry(profile, first)
+        for entry in profile.entries:
+            for link in entry.links:
+                if {entry.id, link.other} == {first, second}:
+                    await self.answer_links([LinkAnswered(entry=entry.id, other=link.other, holds=False)])
+
+    async def answer_links(self, answers: Sequence[LinkAnswered]) -> None:
+        """Journal in one commit which links the person agrees to, and which they undo."""
+        transaction = new_transaction()
+        now = self._dependencies.clock.now()
+        events = [build_link_answer(self._fold, answer, transaction, now) for answer in answers]
+        await self._memory.commit(events, transaction)
 
     async def confirm_limits(self, up_to: int | None = None) -> None:
         """Journal that the twin knows all the person's allergies, diets and access needs. Safe to retry.

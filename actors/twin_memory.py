@@ -10,6 +10,7 @@ from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.corrections import plan_inherited_secrets
 from actors.profile.disclosure import build_withdrawal_events, find_restricted, fingerprint_restricted
 from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
@@ -187,11 +188,18 @@ class TwinMemory:
         return [str(stored.id) for stored in self.unprojected]
 
     async def _record_secrets(self) -> None:
-        """Append a `Confided` event for each request for secrecy that has none yet."""
+        """Append a `Confided` event for each request for secrecy that has none yet, and the secrets from links."""
         for key, transaction in list(self.fold.state.unconfided.items()):
             new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
             written = await self._dependencies.journal.append([new], transaction, fence=self.fence)
             await self._apply_written(written)
+
+        if events := plan_inherited_secrets(self.fold, self._dependencies.clock.now()):
+            journal = self._dependencies.journal
+            # A project may be deleted.
+            events = [new for new in events if new.stream == self._stream or await journal.head(new.stream)]
+            await journal.append(events, new_transaction(), fence=self.fence)
+            await self.catch_up()
 
     async def _retract_unposted(self) -> None:
         """Retract what was recorded from posts that have since been withdrawn."""

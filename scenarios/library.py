@@ -19,6 +19,7 @@ from pydantic import ValidationError
 
 from actors.chat.confirmation import USE_THE_FORM
 from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
+from actors.profile.link_review import EntryLink, list_links
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
 from negotiation.audit import AuditedParticipant
@@ -210,6 +211,19 @@ class Twin:
         self.core.unread.clear()
 
     @property
+    def links(self) -> list[EntryLink]:
+        """Which entries repeat or end which, as the LLM has found. One that `waits` needs `accept_link` to count."""
+        return list_links(self.profile)
+
+    def accept_link(self, link: EntryLink) -> None:
+        """Agree that one of `links` ends or narrows a hard limit or a confirmed entry."""
+        run_blocking(self.core.twin.editor.answer_links([link.answer(holds=True)]))
+
+    def undo_link(self, link: EntryLink) -> None:
+        """Undo one of `links`, or refuse one that waits. It is not made again."""
+        run_blocking(self.core.twin.editor.answer_links([link.answer(holds=False)]))
+
+    @property
     def unread(self) -> list[str]:
         """The sentences that were not wholly understood, since the limits were last confirmed."""
         sentences = [*self.core.unread, *(sentence.quote for sentence in self.profile.unread)]
@@ -222,10 +236,15 @@ class Twin:
 
     @override
     def __repr__(self) -> str:
-        lines = [*_describe_profile(self.profile), *self._describe_unread()]
+        lines = [*_describe_profile(self.profile), *self._describe_unread(), *self._describe_waiting()]
         if not lines:
             return f"{self.name}'s twin has no entries."
         return "\n".join([f"{self.name}'s twin", *lines])
+
+    def _describe_waiting(self) -> list[str]:
+        """Return indented lines with the links that wait for agreement."""
+        lines = [f"    links[{index}]: {link.text}" for index, link in enumerate(self.links) if link.waits]
+        return ["  Has this changed? Answer with `accept_link` or `undo_link`:", *lines] if lines else []
 
     def _describe_unread(self) -> list[str]:
         """Return indented lines with the first unread sentences or, if there are none, the files only searched."""

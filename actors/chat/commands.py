@@ -44,7 +44,7 @@ from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.profile.claims import identify_claim
+from parley.profile.claims import collect_claims, identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
@@ -411,7 +411,7 @@ class CommandRunner:
 
         Other entries from those sentences are kept without their quote.
         """
-        claims = {identify_claim(target.entry) for target in targets if target.entry}
+        claims = collect_claims(self.fold.profile, _list_entries(targets))
         repeated = (target for target in candidates if target.entry and identify_claim(target.entry) in claims)
         sentences = {key for target in (*targets, *repeated) for key in target.sentences}
         entries = [target.entry for target in candidates if target.entry and target.sentences & sentences]
@@ -443,12 +443,20 @@ class CommandRunner:
             parts.append(f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.")
         if spared:
             parts.append(f"I still know: {describe_entries(spared, self.fold.profile)}.")
+        if revived := self._list_revived(ids):
+            parts.append(f"Without it, this counts again: {describe_entries(revived, self.fold.profile)}.")
         if ids or files:
             parts.append(CAN_BE_UNDONE)
 
         kept = (ProfileEntry(**dict(copy.event.statement), id=str(copy.id)) for copy in copies)
         answer = Answer(text=" ".join(parts), evidence=cite_entries(kept))
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
+
+    def _list_revived(self, ids: Sequence[str]) -> list[ProfileEntry]:
+        """List the entries that a link has ended, and that hold again once those with these IDs are forgotten."""
+        ended = {entry.id for entry in self.fold.profile.entries if entry.links and entry.ended_by in ids}
+        remaining = self.fold.build_profile_without(ids).current if ended else ()
+        return [entry for entry in remaining if entry.id in ended]
 
     def _find_unread(self, sentences: Set[str]) -> list[str]:
         """Return the IDs of the unread sentences, also dismissed ones, that quote any with these fingerprints."""

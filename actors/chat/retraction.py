@@ -57,7 +57,7 @@ def preview_events(
     state = fold.state
     profile = fold.profile
     stored = chain(state.statements.values(), state.decisions.values(), state.busy.values(), state.bookings.values())
-    immutable = (profile, *profile.entries, *profile.busy, *stored)
+    immutable = (profile, *profile.entries, *profile.busy, *state.links.found, *stored)
     after = deepcopy(fold, memo={id(record): record for record in immutable})
     after.read(events)
     return after, events

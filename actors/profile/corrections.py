@@ -12,11 +12,11 @@ from actors.profile.views import apply_links
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
-from parley.events.twin import Corrected, Forgotten, LinkAnswered, UnreadDismissed
+from parley.events.twin import Corrected, Forgotten, LinkAnswered, SecrecyInherited, UnreadDismissed
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.base import Audience, BaseValue
-from parley.profile.claims import identify_claim
+from parley.profile.claims import collect_claims, identify_claim
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
@@ -45,15 +45,38 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     if entry in profile.decisions:
         return build_correction(fold, [entry], change, key, at)
     target = find_entry(profile, entry)
-    if change != "confirm":
-        return build_correction(fold, find_repetitions(profile, target), change, key, at)
-
-    # Confirming revives an ended entry, but must not revive its ended repetitions along with a current one.
-    ids = find_repetitions(profile, target.replace(view=None)) if target.superseded_at else [entry]
+    ids = _list_corrected(profile, target, change)
     events = build_correction(fold, ids, change, key, at)
-    for link in target.links:
-        if target.superseded_at and link.effect != "repeated":
+
+    is_revived = change == "use" or (change == "confirm" and target.superseded_at)
+    for link in target.links if is_revived else ():
+        if link.effect in ("ended", "withdrawn") and not link.waits and link.other not in ids:
             events.append(build_link_answer(fold, LinkAnswered(entry=entry, other=link.other, holds=False), key, at))
+    return events
+
+
+def _list_corrected(profile: Profile, target: ProfileEntry, change: Change) -> list[str]:
+    """Return the ID of an entry, then those of the repetitions that its correction reaches."""
+    match change:
+        case "confirm" if not target.superseded_at:  # It would revive the ended repetitions of a current entry.
+            return [target.id]
+        case "confirm" | "group":  # No link vouches for other words, or lifts their secrecy.
+            return find_repetitions(profile, target.replace(view=None))
+        case "stronger" | "weaker":
+            alike = {entry.id for entry in profile.entries if entry.value.type == target.value.type}
+            return [id for id in find_repetitions(profile, target) if id in alike]
+        case _:
+            return find_repetitions(profile, target)
+
+
+def plan_inherited_secrets(fold: ProfileFold, at: datetime) -> list[NewEvent]:
+    """Build the events that keep secret what links have made so, also from the projects that share its file."""
+    events: list[NewEvent] = []
+    for entry in fold.list_inherited_secrets():
+        event = SecrecyInherited(entry=entry.id, audience=entry.audience, confidential=entry.confidential)
+        key = f"secrecy:{entry.id}:{fold.position}"
+        own = NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=event)
+        events += [own, *_notify_projects(own, fold, {entry.id: entry}, "private")]
     return events
 
 
@@ -137,13 +160,8 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
 
 
 def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
-    """Return the ID of the entry, then those of all others that make the same claim or are linked as repetitions.
-
-    A link does not reach a hard limit or a confirmed entry: its person is asked about that.
-    """
-    linked = [other for other in profile.entries if entry.view and other.view == entry.view]
-    confirmed = {identify_claim(other) for other in linked if other.status == "confirmed"}
-    claims = {identify_claim(entry)} | (set(map(identify_claim, linked)) - confirmed)
+    """Return the ID of the entry, then those of all others that make the same claim or are linked as repetitions."""
+    claims = collect_claims(profile, [entry])
     others = [other.id for other in profile.entries if other.id != entry.id and identify_claim(other) in claims]
     return [entry.id, *others]
 

@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 from actors.profile.bookings import find_event_uid
 from actors.profile.consolidation import ConsolidationState
 from actors.profile.filing import file_by_subject
-from actors.profile.links import LinkState
+from actors.profile.links import LinkState, hide_statement
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
 from actors.profile.unread import UnreadState
@@ -42,6 +42,7 @@ from parley.events.twin import (
     Recommended,
     ResultRemembered,
     Retracted,
+    SecrecyInherited,
     TimeBooked,
     UnreadDismissed,
     WordsPosted,
@@ -204,6 +205,7 @@ class ProfileFold:
         self._entries: dict[str, ProfileEntry] = {}  # the last result of `_resolve`
         self._resolved: dict[str, Statement] = {}  # the statements that it came from
         self._relinked: set[str] = set()  # the entries whose links have changed since
+        self._inheriting: set[str] = set()  # those that a link has made secret, without `SecrecyInherited` yet
         self._booked: dict[str, list[KnownBusy]] = {}  # the appointments of each booking
 
     def rename(self, name: str, timezone: str) -> None:
@@ -314,6 +316,15 @@ class ProfileFold:
             )
         return self._profile
 
+    def list_inherited_secrets(self) -> list[ProfileEntry]:
+        """List the entries that a link has made secret, and of which the journal does not say so yet."""
+        entries = self.profile.entries if self.state.links.found else ()
+        return [entry for entry in entries if entry.id in self._inheriting and entry.private]
+
+    def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
+        """Return the profile as if these entries had never been stated. It has no value summary."""
+        return self._build_profile(lambda entry_id: entry_id not in entry_ids)
+
     def build_file_profile(self, files: Collection[str], without: Collection[str] = ()) -> Profile:
         """Return the part of the profile that some files touch, as if those `without` had stated nothing.
 
@@ -378,6 +389,7 @@ class ProfileFold:
 
         if changed or not statements:
             affected = links.keep_secrets(select_affected(statements, changed, links.list_linked_keys(known)))
+            self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
             worded = {id: self._fill_wording(file_by_subject(statement)) for id, statement in affected.items()}
             resolved = apply_links(resolve_entries(worded, self.state.read_at), links, self.state.read_at)
             entries = self._entries | {entry.id: entry for entry in resolved}
@@ -529,6 +541,9 @@ class ProfileFold:
             case Confided():
                 if state.unconfided.pop(stored.key, None) != stored.transaction_id:
                     self._confide(stored.transaction_id)
+            case SecrecyInherited(entry=id, audience=audience, confidential=confidential) if id in state.statements:
+                state.statements[id] = hide_statement(state.statements[id], audience, confidential=confidential)
+                self._inheriting.discard(id)
             case UnreadDismissed(fingerprints=fingerprints):
                 state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):

@@ -11,6 +11,7 @@ from pydantic import BaseModel, Field
 
 from parley.events.twin import Corrected, EntriesLinked, LinkAnswered
 from parley.journal import StoredEvent
+from parley.profile.base import Audience
 from parley.profile.claims import Claim, identify_claim
 from parley.profile.entries import Correction, ProfileEntry, Statement
 
@@ -107,5 +108,10 @@ class LinkState(BaseModel):
 def _hide_like(statement: Statement, secret: Statement) -> Statement:
     """Return a statement that is as private as a secret. The mediator still gets a hard limit, unless both are one."""
     audience = "mediator" if statement.value.is_hard and not secret.value.is_hard else secret.audience
-    hidden = statement.inherit_privacy([secret]).restrict(audience)
+    return hide_statement(statement, audience, confidential=secret.confidential)
+
+
+def hide_statement(statement: Statement, audience: Audience, *, confidential: bool) -> Statement:
+    """Return a private statement with at most this audience. `confidential` means that the person asked for secrecy."""
+    hidden = statement.make_private(confidential=confidential).restrict(audience)
     return hidden.replace(wording="") if statement.audience == "group" else hidden  # That wording gives the reason.

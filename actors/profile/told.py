@@ -17,6 +17,7 @@ from parley.events.twin import (
     PostHidden,
     PreferenceStated,
     ReleaseChanged,
+    SecrecyInherited,
 )
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
@@ -27,6 +28,7 @@ from parley.rooms.debate import DisclosureRecord, Reach
 _MayRestrict = (
     EntriesLinked
     | LinkAnswered
+    | SecrecyInherited
     | Corrected
     | Forgotten
     | PostHidden

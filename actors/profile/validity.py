@@ -161,7 +161,7 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
 
 
 def _resolve_entry(
-    entry_id: str, statement: Statement, successors: Mapping[str, Statement], now: datetime | None
+    entry_id: str, statement: Statement, successors: dict[str, Statement], now: datetime | None
 ) -> ProfileEntry:
     """Turn a statement into an entry that says when it was replaced or expires.
 
@@ -219,13 +219,14 @@ def _hold_together(later: Statement, earlier: Statement) -> bool:
     """Whether two statements of one text both hold, although they have the same subject.
 
     An LLM lists only a text's final state, so two prices of a place both hold. So do opposite views for two audiences:
-    "I am glad to do it" can hide "I want to stop".
+    "I am glad to do it" can hide "I want to stop". That stays so if both become private.
     """
     if not _share_text(later, earlier):
         return False
     if earlier.value.is_hard:
         return later.is_ending or not later.value.is_hard
-    is_other_view = later.audience != earlier.audience or isinstance(later.value, Knowledge | PersonalFact)
+    may_hide = later.audience != earlier.audience or later.private or earlier.private
+    is_other_view = may_hide or isinstance(later.value, Knowledge | PersonalFact)
     return later.origin == earlier.origin == "llm" and is_other_view and not is_repetition(later, earlier)
 
 

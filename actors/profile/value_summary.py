@@ -17,6 +17,7 @@ from parley.events.twin import (
     Forgotten,
     PreferenceStated,
     Retracted,
+    SecrecyInherited,
     ValueRejected,
     ValueStated,
     ValuesWritten,
@@ -121,7 +122,7 @@ class ValueSummaryState(BaseModel):
     def _takes_back(self, event: Event) -> bool:
         """Return whether an event forgets, corrects or hides something that the LLM's version may rest on."""
         match event:
-            case Forgotten():
+            case Forgotten() | SecrecyInherited():
                 return True
             case Corrected():
                 return event.change != "confirm"

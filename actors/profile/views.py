@@ -4,14 +4,15 @@ Entries that repeat each other form a view, which is listed once. A link that en
 each other, and whichever was stated last holds. A hard limit or a confirmed entry changes only if its person agrees.
 """
 
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from actors.profile.links import LinkState
-from actors.profile.validity import can_be_exception, find_end, stands_in
+from actors.profile.validity import can_be_exception, find_end, get_category, stands_in
 from parley.profile.claims import Claim, identify_claim
-from parley.profile.entries import Link, LinkEffect, ProfileEntry, Statement
+from parley.profile.entries import CheckedLink, LinkEffect, ProfileEntry, Statement
 
 
 def apply_links(entries: Sequence[ProfileEntry], links: LinkState, now: datetime | None) -> Sequence[ProfileEntry]:
@@ -96,9 +97,12 @@ class _Views:
         for view, members in self._members.items():
             opposed = [entry for rival in self._rivals[view] - {view} for entry in self._members[rival]]
             rivals = sorted((entry for entry in opposed if entry.id not in self._disowned), key=rank_by_time)
+            narrow = [rival for rival in rivals if rival.is_narrow and not rival.superseded_at]
             withdrawn = [entry for entry in members if _find_withdrawal(entry)]
 
-            entries = [self._oppose(self._withdraw(entry, withdrawn), rivals) for entry in members]
+            entries = [self._withdraw(entry, withdrawn) for entry in members]
+            entries = [self._oppose(entry, rivals) for entry in entries]
+            entries = [self._note_exceptions(entry, narrow) for entry in entries]
             if view in self._reworded and not members[0].value.is_hard:
                 entries = self._merge(entries, view)
             resolved.update((entry.id, entry) for entry in entries)
@@ -122,25 +126,34 @@ class _Views:
         return entry
 
     def _oppose(self, entry: ProfileEntry, rivals: Sequence[ProfileEntry]) -> ProfileEntry:
-        """End an entry by the first of its rivals that can, or else note those that are exceptions to it."""
+        """End an entry by the first of its `rivals`, oldest first, that can. Note those that wait to."""
         if entry.superseded_at or not rivals:
             return entry
 
         # Nobody is asked about a view to which they have returned.
         last = self._members[self._views[entry.id]][-1] if self._needs_agreement(entry) else entry
-        links: list[Link] = []
-        for rival in rivals:
-            if self._is_undone(entry, rival):
-                continue
-            if _is_later(rival, last) and _can_end(rival, entry):
-                links.append(self._build_link(entry, rival, "ended"))
-                if not links[-1].waits:
-                    return self._end(entry.replace(links=links[-1:]), rival)
-            elif not rival.superseded_at and can_be_exception(rival, entry) and not stands_in(rival, entry):
-                links.append(self._build_link(entry, rival, "narrowed"))
+        start = bisect(rivals, rank_by_time(last), key=rank_by_time)
 
-        one_per_view = {self._views[link.other]: link for link in links}
-        return entry.replace(links=[*entry.links, *one_per_view.values()])
+        waiting: dict[str, CheckedLink] = {}  # by view
+        for rival in rivals[start:]:
+            if _is_later(rival, last) and _can_end(rival, entry) and not self._is_undone(entry, rival):
+                link = self._build_link(entry, rival, "ended")
+                if not link.waits:
+                    return self._end(entry.replace(links=[link]), rival)
+                waiting[self._views[rival.id]] = link
+        return entry.replace(links=[*entry.links, *waiting.values()])
+
+    def _note_exceptions(self, entry: ProfileEntry, narrow: Sequence[ProfileEntry]) -> ProfileEntry:
+        """Link an entry with those of its `narrow` rivals that stand in for it only because of a link."""
+        if entry.superseded_at or not narrow:
+            return entry
+
+        links: dict[str, CheckedLink] = {}  # by view
+        for rival in narrow:
+            is_settled = _can_end(rival, entry) or stands_in(rival, entry) or self._is_undone(entry, rival)
+            if can_be_exception(rival, entry) and not is_settled:
+                links[self._views[rival.id]] = self._build_link(entry, rival, "narrowed")
+        return entry.replace(links=[*entry.links, *links.values()])
 
     def _end(self, entry: ProfileEntry, later: ProfileEntry) -> ProfileEntry:
         """Return an entry as ended by a later one, or with an end date if that one has yet to begin."""
@@ -157,7 +170,7 @@ class _Views:
         for entry in entries:
             if latest and self._can_stand_for(latest, entry):
                 at = max(latest.stated_at, entry.stated_at)
-                link = Link(other=latest.id, effect="repeated")
+                link = CheckedLink(other=latest.id, effect="repeated")
                 merged.append(entry.replace(view=view, superseded_at=at, ended_by=latest.id, links=[link]))
             else:
                 merged.append(entry.replace(view=view))
@@ -167,12 +180,14 @@ class _Views:
         """Whether an entry need not be listed beside the latest of its view. Code counts a soft limit by its type."""
         if entry.superseded_at or entry.unused or self._needs_agreement(entry) or not _can_repeat(entry, latest):
             return False
+        if entry.private:  # A secret is also linked with what only gives it away, which may say less.
+            return False
         return not entry.value.is_soft_limit or entry.value.type == latest.value.type
 
-    def _build_link(self, entry: ProfileEntry, other: ProfileEntry, effect: LinkEffect) -> Link:
+    def _build_link(self, entry: ProfileEntry, other: ProfileEntry, effect: LinkEffect) -> CheckedLink:
         """Build the link by which another entry changes this one, or waits to."""
         is_agreed = (entry.id, self._views[other.id]) in self._agreed
-        return Link(other=other.id, effect=effect, waits=self._needs_agreement(entry) and not is_agreed)
+        return CheckedLink(other=other.id, effect=effect, waits=self._needs_agreement(entry) and not is_agreed)
 
     def _needs_agreement(self, entry: ProfileEntry) -> bool:
         """Whether an entry is a hard limit, or its person has confirmed what it says."""
@@ -200,9 +215,10 @@ def _is_later(later: ProfileEntry, earlier: ProfileEntry) -> bool:
     return rank_by_time(earlier) < rank_by_time(later)
 
 
-def _can_end(later: Statement, earlier: Statement) -> bool:
+def _can_end(later: Statement, earlier: ProfileEntry) -> bool:
     """Whether a statement holds wherever an earlier one does, and is lasting unless both are temporary."""
-    return later.scope.covers(earlier.scope) and (earlier.is_temporary or not later.is_temporary)
+    is_as_wide = later.scope.covers(earlier.scope) and not (get_category(later) and stands_in(later, earlier))
+    return is_as_wide and (earlier.is_temporary or not later.is_temporary)
 
 
 def _can_repeat(first: Statement, second: Statement) -> bool:

@@ -244,6 +244,7 @@ def erasure(team: Team) -> None:
     liking = {"type": "preference", "subject": team.prose.make_word(), "score": 1}
     [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
     team.visit("correct_entry", entry=entry["id"], change="weaker")
+    team.visit("undo_link", entry=entry["id"], other=team.first_entries[-1])
     team.visit("erase_memory", id=entry["id"])
     team.visit("erase_memory: of the first day", id=team.first_entries.pop())
     team.visit("chat: after an erasure", message=_write_question(team))

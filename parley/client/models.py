@@ -642,6 +642,19 @@ class EntryIn(Model):
     """What that audience gets. By default, the bare value."""
 
 
+class EntryLink(Model):
+    """A link that an LLM has found between two entries."""
+
+    entry: str
+    """The ID of the entry that it changes."""
+    other: str
+    """The ID of the entry that repeats, ends or narrows it, or that was taken back."""
+    effect: Literal["repeated", "ended", "narrowed", "withdrawn"]
+    waits: bool
+    """It would change a hard limit or a confirmed entry, and awaits agreement."""
+    text: str
+
+
 class ErasureReceipt(Model):
     """What an erasure removed from each store. It contains none of the erased text."""
 
@@ -1599,6 +1612,8 @@ class ProfileEntryOut(Model):
     dated_by: str
     superseded: bool
     superseded_at: datetime | None
+    links: list[EntryLink] = Field(default_factory=list)
+    """What it repeats or ends, or is repeated or ended by."""
     evidence: parley.records.Evidence
 
 
@@ -1622,7 +1637,7 @@ class ProfileOut(Model):
     unread: list[UnreadSentence]
     """Passages that the LLM failed to read, or that restate a limit."""
     questions: list[parley.rooms.outcomes.Question]
-    """What the twin asks because of text that it did not understand."""
+    """What the twin asks about unread text, and about changes of mind."""
     manner: Manner
     """The twin's speaking style, based on their writing and ratings."""
     tendencies: list[str]

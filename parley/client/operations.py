@@ -939,6 +939,10 @@ class Operations:
     ) -> models.CorrectionOut:
         """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
 
+    @operation("DELETE", "/twin/{uid}/profile/{entry}/links/{other}")
+    def undo_link(self, uid: str, entry: str, other: str) -> None:
+        """Undo one of an entry's `links`. It is not made again, and no audience widens. Safe to retry."""
+
     @operation("POST", "/twin/{uid}/ratings")
     def rate_answer(
         self,

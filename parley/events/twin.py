@@ -8,6 +8,7 @@ from parley.cost import Cost
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
+from parley.profile.base import Audience
 from parley.profile.calendars import Booking
 from parley.profile.categories import EntryCategory
 from parley.profile.decisions import OwnChoice
@@ -133,6 +134,15 @@ class LinkAnswered(Event):
     entry: EventId
     other: EventId
     holds: bool
+
+
+class SecrecyInherited(Event):
+    """An `entry` repeats or ends a secret, and is private like it. This outlasts the erasure of that secret."""
+
+    kind: Literal["secrecy_inherited"] = "secrecy_inherited"
+    entry: EventId
+    audience: Audience
+    confidential: bool
 
 
 class EntriesConsolidated(Event):
@@ -378,6 +388,7 @@ TwinEvent = (
     | UnreadDismissed
     | EntriesLinked
     | LinkAnswered
+    | SecrecyInherited
     | EntriesConsolidated
     | ValuesWritten
     | ValueStated

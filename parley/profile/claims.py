@@ -1,5 +1,7 @@
 """Tell a repeated statement from a changed one."""
 
+from collections.abc import Sequence
+
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.withheld import fingerprint_sentence
@@ -28,6 +30,17 @@ def identify_claim(statement: Statement) -> Claim:
 def identify_view(entry: ProfileEntry) -> Claim:
     """Return a tuple that is equal for a profile's entries that make the same claim, or are linked as repetitions."""
     return (entry.view,) if entry.view else identify_claim(entry)
+
+
+def collect_claims(profile: Profile, entries: Sequence[ProfileEntry]) -> set[Claim]:
+    """Return the claims of some entries and of their linked repetitions, which are corrected and forgotten with them.
+
+    No link reaches a hard limit or a confirmed entry.
+    """
+    views = {entry.view for entry in entries if entry.view}
+    linked = [entry for entry in profile.entries if entry.view in views]
+    confirmed = {identify_claim(entry) for entry in linked if entry.status == "confirmed"}
+    return set(map(identify_claim, entries)) | (set(map(identify_claim, linked)) - confirmed)
 
 
 def fingerprint_claim(statement: Statement) -> str:

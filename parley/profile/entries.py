@@ -261,7 +261,7 @@ class Statement(Value):
         return not has_expired and not (self.begins_later and self.valid_from >= end)
 
 
-class Link(Value):
+class CheckedLink(Value):
     """What the entry with the ID `other` does to an entry. While it `waits` for agreement, it does nothing."""
 
     other: str
@@ -277,6 +277,7 @@ class ProfileEntry(Statement):
         superseded_at: When it was replaced or expired.
         ended_by: The ID of the entry that replaced it, with a change or a repetition. That one may have ended too.
         view: Set if links join it with entries that say the same in other words, and equal for all of them.
+            A hard limit has none.
         links: What other entries do to it through links.
         paused: The periods [start, end) in which another entry stands in for it, earliest first.
         exempt: The IDs of the candidates to which it does not apply.
@@ -289,7 +290,7 @@ class ProfileEntry(Statement):
     superseded_at: datetime | None = None
     ended_by: str | None = Field(default=None, exclude=True)
     view: str | None = Field(default=None, exclude=True)
-    links: tuple[Link, ...] = Field(default=(), exclude=True)
+    links: tuple[CheckedLink, ...] = Field(default=(), exclude=True)
     paused: tuple[tuple[datetime, datetime], ...] = Field(default=(), exclude=True)
     exempt: frozenset[str] = Field(default=frozenset(), exclude=True)
     doubt: Literal["age", "occasion"] | None = Field(default=None, exclude=True)
@@ -400,12 +401,14 @@ class Profile(Value):
     def excerpt(self, ids: Collection[str]) -> Self:
         """Return the part of the profile that these IDs name, without appointments.
 
-        It has those entries with their history and repetitions, all unused entries, and the choices with such an ID or
-        subject.
+        It has those entries with their history and links, all unused entries, and choices with such an ID or subject.
         """
         named = [entry for entry in self.entries if entry.id in ids]
         views = {entry.view for entry in named if entry.view}
-        keys = {entry.key for entry in self.entries if entry.id in ids or entry.view in views}
+        linked = {*ids, *(link.other for entry in named for link in entry.links)}
+        linked.update(entry.id for entry in self.entries for link in entry.links if link.other in ids)
+
+        keys = {entry.key for entry in self.entries if entry.id in linked or entry.view in views}
         entries = [entry for entry in self.entries if entry.unused or (keys and entry.key in keys)]
         decisions = {id: choice for id, choice in self.decisions.items() if id in ids or choice.subject in ids}
         return self.replace(entries=entries, decisions=decisions, busy=())

@@ -61,7 +61,7 @@ class PendingCheck(Value):
 
 QuestionKind = Literal[
     "rating", "opinion", "unknown", "position", "conflict", "seat", "supersession", "attendance",
-    "speaker", "replacement", "release", "limits", "unread",
+    "speaker", "replacement", "release", "limits", "unread", "changes",
 ]  # fmt: skip
 """A room's count asks the first three. `serving/api/questions.py` adds the others."""
 
@@ -84,6 +84,7 @@ class Question(Value):
     `rating`: a card, on which they rate up to three `parts`, or which they skip.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
+    `changes`: to which of `parts` they agree. It also takes their numbers, such as `1, 3`.
 
     Attributes:
         title: The question of its `room`, or the name of its file.

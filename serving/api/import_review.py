@@ -27,7 +27,7 @@ from parley.journal import StoredEvent, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy
 from parley.profile.categories import describe_counts
-from parley.profile.claims import identify_claim
+from parley.profile.claims import identify_view
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
@@ -464,12 +464,13 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
 
     `before` is the profile without their entries, and `after` the one with them. A repeated statement counts once.
     """
-    known = set(map(identify_claim, before.current))
-    holding = set(map(identify_claim, after.current))
-    stated = {identify_claim(entry): entry for entry in _list_file_entries(after, files) if not entry.is_ending}
-    current = _sort_by_importance(entry for claim, entry in stated.items() if claim in holding)
+    views = {entry.id: identify_view(entry) for entry in (*before.entries, *after.entries)}
+    known = {views[entry.id] for entry in before.current}
+    holding = {views[entry.id] for entry in after.current}
+    stated = {views[entry.id]: entry for entry in _list_file_entries(after, files) if not entry.is_ending}
+    current = _sort_by_importance(entry for view, entry in stated.items() if view in holding)
     hard = [entry for entry in current if entry.value.is_hard]
-    soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
+    soft = [entry for entry in current if not entry.value.is_hard and views[entry.id] not in known]
     soft = take_turns(soft, lambda entry: entry.category)
 
     totals: list[str] = []
@@ -486,7 +487,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     }
     totals += [f"{label}: {count:,}." for label, count in counts.items() if count]
 
-    ended = [entry for entry in before.current if identify_claim(entry) not in holding]
+    ended = [entry for entry in before.current if views[entry.id] not in holding]
     return ProfileDifference(
         learned=hard[:_MAX_HARD] + soft[:_MAX_SOFT],
         totals=totals,

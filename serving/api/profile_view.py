@@ -12,6 +12,7 @@ from pydantic import Field
 
 from actors.profile.citations import cite_decision, cite_statement, cite_value
 from actors.profile.filing import categorise_thing
+from actors.profile.link_review import EntryLink, list_links
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -22,7 +23,7 @@ from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
 from parley.profile.categories import EntryCategory
-from parley.profile.claims import identify_claim, list_standing, restore_reasons
+from parley.profile.claims import identify_view, list_standing, restore_reasons
 from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_period
 from parley.profile.entries import EntryOrigin, EntryStatus, Profile
@@ -77,6 +78,7 @@ class ProfileEntryOut(Schema):
     dated_by: str
     superseded: bool
     superseded_at: datetime | None
+    links: tuple[EntryLink, ...] = Field(default=(), description="What it repeats or ends, or is repeated or ended by.")
     evidence: Evidence
 
     def is_valid_at(self, at: datetime) -> bool:
@@ -141,9 +143,14 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
 
 def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
     """List a profile's entries and then its person's own choices in their API form, including superseded ones."""
-    mentions = Counter(map(identify_claim, profile.entries))
+    links: dict[str, list[EntryLink]] = defaultdict(list)
+    for link in list_links(profile):
+        links[link.entry].append(link)
+        links[link.other].append(link)
+
+    mentions = Counter(map(identify_view, profile.entries))
     statements = [
-        present_entry(entry, profile, mentions[identify_claim(entry)], entry.id in profile.corrected)
+        present_entry(entry, profile, mentions[identify_view(entry)], entry.id in profile.corrected, links[entry.id])
         for entry in restore_reasons(profile).entries
     ]
     choices = [_present_choice(id, choice, id in profile.corrected) for id, choice in profile.decisions.items()]
@@ -181,7 +188,11 @@ def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEnt
 
 
 def present_entry(
-    entry: typed.ProfileEntry, profile: Profile, mentions: int = 1, corrected: bool = False
+    entry: typed.ProfileEntry,
+    profile: Profile,
+    mentions: int = 1,
+    corrected: bool = False,
+    links: Iterable[EntryLink] = (),
 ) -> ProfileEntryOut:
     """Convert an entry of a profile, which the person stated `mentions` times, to its API form.
 
@@ -206,6 +217,7 @@ def present_entry(
         occasion=entry.scope.occasion,
         superseded=entry.superseded_at is not None,
         superseded_at=entry.superseded_at,
+        links=tuple(links),
         evidence=cite_statement(entry.id, entry),
     )
 

@@ -10,7 +10,6 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
-from actors.profile.unread_questions import ask_about_unread
 from actors.profile.value_summary import build_summary
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.profile_editor import ProfileEditor
@@ -120,7 +119,7 @@ class ProfileOut(Schema):
     entries: list[ProfileEntryOut]
     categories: dict[EntryCategory, str] = Field(description="The title of each category, in the order for a list.")
     unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
-    questions: list[Question] = Field(description="What the twin asks because of text that it did not understand.")
+    questions: list[Question] = Field(description="What the twin asks about unread text, and about changes of mind.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
@@ -353,7 +352,7 @@ async def get_profile(
         entries=entries,
         categories=CATEGORY_TITLES,
         unread=list(stored.unread),
-        questions=ask_about_unread(stored),
+        questions=await services.twin(uid).call(ProfileEditor.list_questions),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
@@ -439,6 +438,14 @@ async def correct_entry(services: Services, access: Access, uid: Uid, entry: Uid
         entry=next((listed for listed in list_entries(profile) if listed.id == entry), None),
         conflicts=await report_conflicts(services, access, uid, {entry}) if is_limit else [],
     )
+
+
+@route("DELETE /twin/{uid}/profile/{entry}/links/{other}", status=204, errors=[404])
+@operation(is_self("uid"))
+async def undo_link(services: Services, access: Access, uid: Uid, entry: Uid, other: Uid) -> None:
+    """Undo one of an entry's `links`. It is not made again, and no audience widens. Safe to retry."""
+    await services.adapters.registry.get_person(uid)
+    await services.twin(uid).call(ProfileEditor.undo_link, entry, other)
 
 
 @route("PATCH /twin/{uid}/summary", errors=[404, 409])

@@ -57,7 +57,8 @@ async def list_questions(
         listed = await load_listed_room(journal, room)
         questions = await _ask_in_rooms([listed], [listed.stream], uid, services, access)
         if uid in listed.summary.unconfirmed:
-            questions += await services.twin(uid).call(ProfileEditor.list_questions)
+            of_twin = await services.twin(uid).call(ProfileEditor.list_questions)
+            questions += [question for question in of_twin if question.kind != "changes"]
         return questions
 
     now = services.adapters.clock.now()
@@ -85,6 +86,8 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
         case ["twin", "limits", version] if version.isdecimal():
             _require_answer(body, (CONFIRM,))
             await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))
+        case ["twin", "changes", _]:
+            await services.twin(uid).call(ProfileEditor.answer_changes, body.question, body.answer)
         case ["twin", "unread", *id]:
             _require_answer(body, (DISMISS,))
             await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])

@@ -8,6 +8,7 @@ import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { ANSWERS, RATINGS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
 import { renderWithdrawal } from "../room/withdrawal.js";
+import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
 
@@ -15,6 +16,7 @@ import { renderWithdrawal } from "../room/withdrawal.js";
 function writeHeading({ kind, answers }) {
   if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
   if (kind === "release") return WHERE;
+  if (kind === "changes") return "Has this changed?";
   if (kind === "limits") return "Are these all your limits?";
   return kind === "rating" ? "What works for you?" : "Question for you";
 }
@@ -37,6 +39,7 @@ export function renderQuestion(question, onAnswered, room) {
   };
   const renderBody = () => {
     if (kind === "position") return renderUnsent(question, send, () => finish("Withdrawn."));
+    if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
     return kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room);
   };
@@ -45,7 +48,7 @@ export function renderQuestion(question, onAnswered, room) {
     ".card.stack.question",
     { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
-    !room && !["release", "limits"].includes(kind) && h("a", { href }, title),
+    !room && !["release", "limits", "changes"].includes(kind) && h("a", { href }, title),
     renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
     kind === "limits" && room && h("small", "Only you see this."),

@@ -10,6 +10,7 @@ import { renderWording } from "../privacy/audiences.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
+import { renderLinks } from "./links.js";
 
 const LIMITS = "Your limits";
 const PAST = "Ended or replaced";
@@ -126,6 +127,10 @@ export function correctEntries(me, entries, reload) {
           h("small", "Who may hear this? A project does only if you allow its source there."),
           renderWording(me, { id: entry.id, text: entry.wording }, entry.audience, reload),
         ],
+      renderLinks(me, entry, () => {
+        dialog.close();
+        return reload();
+      }),
     );
   const dialog = openDialog("Correct this", entries.map(render));
   dialog.querySelector("button").focus(); // Not the first audience, which a key could change.

@@ -7,15 +7,19 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.profile.corrections import plan_correction
+from actors.profile.corrections import plan_correction, plan_inherited_secrets
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.profile.link_review import AGREE, KEEP, ask_about_links, read_answer
 from actors.profile.validity import is_outdated, list_stand_ins
+from parley.errors import RequestError
 from parley.events.base import Event
+from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
 from parley.profile.claims import list_outdated, restore_reasons
 from parley.profile.entries import Change, ProfileEntry
+from parley.profile.withheld import fingerprint_statements
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 NOW = START + timedelta(days=100)
@@ -52,10 +56,11 @@ class Life:
         self.entries = {entry.quote: entry for entry in self.fold.profile.entries}
         return str(stored.id)
 
-    def say(self, name: str, day: int | None = None, **changes: Any) -> None:
+    def say(self, name: str, day: int | None = None, project: str | None = None, **changes: Any) -> None:
         at = START + timedelta(days=len(self.ids) if day is None else day)
         stated = {"value": like(name), "quote": name, "wording": name, "origin": "llm", "audience": "group"}
-        self.ids[name] = self.add(PreferenceStated(statement=stated | {"stated_at": at, "valid_from": at} | changes))
+        dates = {"stated_at": at, "valid_from": at}
+        self.ids[name] = self.add(PreferenceStated(statement=stated | dates | changes, project=project))
 
     def link(self, later: str, relation: Any, earlier: str) -> None:
         self.add(EntriesLinked(later=self.ids[later], earlier=self.ids[earlier], relation=relation))
@@ -67,8 +72,8 @@ class Life:
         for new in plan_correction(self.fold, self.ids[name], change, "key", NOW):
             self.add(new.event)
 
-    def list_used(self, project: str = "trip") -> list[str]:
-        return [entry.quote for entry in DisclosurePolicy(self.fold, project).profile.current]
+    def list_used(self) -> list[str]:
+        return [entry.quote for entry in DisclosurePolicy(self.fold, "trip").profile.current]
 
     def list_spoken(self) -> list[str]:
         return [entry.quote for entry in DisclosurePolicy(self.fold, "trip").list_entries("group")]
@@ -216,6 +221,87 @@ def test_a_link_goes_and_returns_with_a_replaced_file() -> None:
     assert life.list_used() == ["tea"]
 
 
+def test_inherited_secrecy_outlasts_the_secret_and_reaches_a_shared_file() -> None:
+    life = Life()
+    life.say("secret", **SECRET)
+    life.say("hint", project="trip")
+    life.link("hint", "ends", "secret")
+    assert not life.fold.build_shared_profile(frozenset(["trip"])).entries
+
+    own, notice = plan_inherited_secrets(life.fold, NOW)
+    sentences = tuple(fingerprint_statements([life.entries["hint"]]))
+    assert notice.event == SentencesWithheld(person="ana", cause=life.ids["hint"], fingerprints=sentences)
+
+    life.add(own.event)
+    assert not plan_inherited_secrets(life.fold, NOW)
+
+    life.add(Retracted(ids=[life.ids["secret"]]))
+    assert life.list_spoken() == []
+
+
+def test_inherited_secrecy_does_not_end_the_other_view_of_one_text() -> None:
+    life = Life()
+    life.say("secret", 0, value=like("chairing", -1), **SECRET)
+    life.say("chairing", 0)
+    life.link("chairing", "repeats", "secret")
+
+    assert sorted(life.list_used()) == ["chairing", "secret"]
+
+
+def test_sharing_a_repetition_lifts_no_other_secrecy() -> None:
+    life = Life("hint")
+    life.say("secret", confidential=True, **SECRET)
+    life.link("secret", "repeats", "hint")
+    life.correct("hint", "group")
+
+    assert life.entries["secret"].confidential
+
+
+def test_a_strength_changes_although_a_repetition_has_none() -> None:
+    life = Life()
+    life.say("habit", value={"type": "fact", "text": "Drinks coffee"})
+    life.say("coffee")
+    life.link("coffee", "repeats", "habit")
+    life.correct("coffee", "stronger")
+
+    assert life.fold.profile.corrected == {life.ids["coffee"]: "stronger"}
+
+
+@pytest.fixture
+def changed() -> Life:
+    life = Life()
+    life.say("budget", value=BUDGET)
+    life.say("allergy", value=PEANUTS)
+    life.say("feasts")
+    life.link("feasts", "ends", "budget")
+    life.link("feasts", "ends", "allergy")
+    return life
+
+
+@pytest.mark.parametrize(("answer", "kept"), [(AGREE, []), (KEEP, ["budget", "allergy"]), ("1", ["allergy"])])
+def test_one_answer_settles_all_that_wait(changed: Life, answer: str, kept: list[str]) -> None:
+    [question] = ask_about_links(changed.fold.profile)
+    for event in read_answer(changed.fold.profile, question.id, answer):
+        changed.add(event)
+
+    assert changed.list_used() == [*kept, "feasts"]
+    assert not ask_about_links(changed.fold.profile)
+
+
+@pytest.mark.parametrize("answer", ["", "3", "yes"])
+def test_an_unclear_answer_settles_nothing(changed: Life, answer: str) -> None:
+    [question] = ask_about_links(changed.fold.profile)
+    with pytest.raises(RequestError, match="does not take"):
+        read_answer(changed.fold.profile, question.id, answer)
+
+
+def test_nobody_agrees_to_a_list_that_has_changed(changed: Life) -> None:
+    [question] = ask_about_links(changed.fold.profile)
+    changed.answer("budget", "feasts", holds=False)
+    with pytest.raises(RequestError, match="has changed"):
+        read_answer(changed.fold.profile, question.id, "1")
+
+
 NAMES = st.sampled_from("abcdef")
 STATEMENTS = st.fixed_dictionaries(
     {
@@ -244,12 +330,11 @@ def test_no_links_break_the_safety_rules(
         life.say(name, **statement)
     life.correct("a", change)
     before = DisclosurePolicy(life.fold, "trip").profile
-    current = {entry.id for entry in life.fold.profile.current}
     for link in links:
         life.link(*link)
 
     after = {entry.id: entry for entry in DisclosurePolicy(life.fold, "trip").profile.entries}
-    assert {entry.id for entry in life.fold.profile.current} <= current
+    assert "a" not in life.list_used()
     for old in before.current:
         if old.value.is_hard or old.status == "confirmed":
             assert after[old.id].superseded_at is None

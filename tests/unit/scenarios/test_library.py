@@ -8,7 +8,10 @@ from pathlib import Path
 import pytest
 
 from parley import Twin, decide
+from parley.events.twin import EntriesLinked
+from parley.journal import NewEvent
 from scenarios.demo.story import CATALOGUE
+from scenarios.library_runtime import run_blocking
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")  # Its own tests expect that warning.
 
@@ -259,3 +262,18 @@ def test_a_large_twin_prints_its_hard_limits_and_counts_the_rest() -> None:
     ]
     lines = str(Twin("Ana", " ".join([*tastes, "I am allergic to peanuts."]))).splitlines()
     assert lines[2::2] == ["    Food and drink (32)", "    I cannot have any peanut."]
+
+
+def test_a_link_that_would_end_a_limit_is_shown_and_can_be_accepted_and_undone() -> None:
+    ana = Twin("Ana", "I am vegan.")
+    ana.ask("I love steak.")
+    vegan, steak = ana.profile.current
+    event = EntriesLinked(later=steak.id, earlier=vegan.id, relation="ends")
+    run_blocking(ana.core.append([NewEvent(stream="twin/ana", key="link", occurred_at=steak.stated_at, event=event)]))
+    assert "links[0]: End" in str(ana)
+
+    ana.accept_link(ana.links[0])
+    assert not ana.profile.limits
+
+    ana.undo_link(ana.links[0])
+    assert ana.profile.limits == (vegan,)

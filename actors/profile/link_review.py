@@ -1,0 +1,134 @@
+"""Put the links between entries in words, and ask their person about those that need agreement."""
+
+from collections.abc import Collection, Sequence
+from textwrap import shorten
+from typing import override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from actors.profile.citations import cite_entries
+from parley.errors import RequestError
+from parley.events.twin import LinkAnswered
+from parley.identity import derive_id
+from parley.profile.entries import CheckedLink, LinkEffect, Profile, ProfileEntry
+from parley.profile.lines import describe_entry
+from parley.records import Value
+from parley.rooms.outcomes import Question, QuestionPart
+
+AGREE = "agree to all"
+KEEP = "keep all"
+
+_MAX_QUOTE_CHARS = 160
+_DONE: dict[LinkEffect, str] = {
+    "repeated": "{entry} is repeated by {other}.",
+    "ended": "{entry} is ended by {other}.",
+    "narrowed": "{entry} has an exception: {other}.",
+    "withdrawn": "{entry} no longer counts, because you took back {other}.",
+}
+_ASKED: dict[LinkEffect, str] = {
+    "ended": "End {entry}? You wrote {other}.",
+    "narrowed": "Make an exception to {entry}? You wrote {other}.",
+    "withdrawn": "Stop using {entry}? You took back {other}.",
+}
+
+
+class EntryLink(Value):
+    """A link that an LLM has found between two entries."""
+
+    entry: str = Field(description="The ID of the entry that it changes.")
+    other: str = Field(description="The ID of the entry that repeats, ends or narrows it, or that was taken back.")
+    effect: LinkEffect
+    waits: bool = Field(description="It would change a hard limit or a confirmed entry, and awaits agreement.")
+    text: str
+
+    @override
+    def __str__(self) -> str:
+        return self.text
+
+    def answer(self, *, holds: bool) -> LinkAnswered:
+        """Return the event by which the person agrees to it, or undoes it."""
+        return LinkAnswered(entry=self.entry, other=self.other, holds=holds)
+
+
+def list_links(profile: Profile) -> list[EntryLink]:
+    """List the links that change a profile or wait to, in the order of the entries that they change."""
+    entries = {entry.id: entry for entry in profile.entries}
+    links = []
+    for entry in profile.entries:
+        for link in entry.links:
+            text = _describe_link(link, entry, entries.get(link.other), profile)
+            links.append(EntryLink(entry=entry.id, other=link.other, effect=link.effect, waits=link.waits, text=text))
+    return links
+
+
+def _describe_link(link: CheckedLink, entry: ProfileEntry, other: ProfileEntry | None, profile: Profile) -> str:
+    """Say what a link does, or ask whether it may. The `other` entry is quoted, unless the person has removed it."""
+    cause = "an entry that said the same"
+    if other:
+        written = other.stated_at.astimezone(ZoneInfo(profile.timezone))
+        date = f"{written.day} {written:%B %Y}" if other.is_dated else "undated"
+        cause = f"“{shorten(other.quote, _MAX_QUOTE_CHARS, placeholder='…')}” ({date})"
+
+    templates = _ASKED if link.waits else _DONE
+    return templates[link.effect].format(entry=f"“{describe_entry(entry, profile)}”", other=cause)
+
+
+def ask_about_links(profile: Profile) -> list[Question]:
+    """List the one question about all links that wait, if any do."""
+    waiting = _list_waiting(profile)
+    if not waiting:
+        return []
+
+    parts = [
+        QuestionPart(issue="", candidate=str(number), label=link.text, evidence=(link.entry, link.other))
+        for number, link in enumerate(waiting, 1)
+    ]
+    lines = ["These limits or confirmed entries may be out of date. They hold until you agree to a change."]
+    lines += [f"{part.candidate}. {part.label}" for part in parts]
+    lines.append("To agree to some and keep the others, answer with their numbers, separated by commas.")
+
+    cited = {id for part in parts for id in part.evidence}
+    question = Question(
+        id=_identify_question(waiting),
+        person=profile.person,
+        kind="changes",
+        title="Has this changed?",
+        text="\n".join(lines),
+        answers=(AGREE, KEEP),
+        parts=parts,
+        evidence=cite_entries(entry for entry in profile.entries if entry.id in cited),
+    )
+    return [question]
+
+
+def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswered]:
+    """Turn an answer to the question with this ID into one for each link that waits.
+
+    Raises:
+        RequestError: 409 if other links wait by now, 422 if the question does not take that answer.
+    """
+    waiting = _list_waiting(profile)
+    if question != _identify_question(waiting):
+        raise RequestError("That question is settled, or has changed since you read it.", 409, "Load your inbox again.")
+
+    numbered = {str(number): link for number, link in enumerate(waiting, 1)}
+    wholesale: dict[str, Collection[str]] = {AGREE: numbered, KEEP: ()}
+    agreed = wholesale.get(answer, [number.strip() for number in answer.split(",")])
+    if any(number not in numbered for number in agreed):
+        advice = f"Give {AGREE!r}, {KEEP!r}, or numbers up to {len(waiting)}, separated by commas."
+        raise RequestError("This question does not take that answer.", 422, advice)
+    return [link.answer(holds=number in agreed) for number, link in numbered.items()]
+
+
+def _list_waiting(profile: Profile) -> list[EntryLink]:
+    """List the links that wait for agreement. Mostly none does, and then no link is put in words."""
+    if not any(link.waits for entry in profile.current for link in entry.links):
+        return []
+    return [link for link in list_links(profile) if link.waits]
+
+
+def _identify_question(waiting: Sequence[EntryLink]) -> str:
+    """Return an ID that depends on the links, so that nobody agrees to one that they have not seen."""
+    pairs = [f"{link.entry}:{link.other}" for link in waiting]
+    return f"twin:changes:{derive_id('changes', *pairs).hex}"
