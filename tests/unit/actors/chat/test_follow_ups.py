@@ -75,6 +75,8 @@ async def test_a_cited_entry_stays_in_a_large_profile(model: ScriptedModel, aske
         await world.add_entry(PersonalFact(text=f"Wonders why {number}"), 2021, **filler)
     twin = await world.twin("ana")
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t1")
+    if not asker:  # The LLM first writes searches for the owner's message.
+        model.script.insert(0, '{"searches": []}')
     await world.chat("ana", WHEN, asker=asker)
     assert "sold in March" in await ask_why(world, model, asker)
 
