@@ -200,6 +200,7 @@ def test_file_is_extracted_once_per_person(client: ApiClient) -> None:
     assert cost("eva", "I like pizza.\n") == (1, 0)
     assert cost("eva", "I like pizza.\n") == (0, 0)
     assert cost("eva2", "I like pizza.\n") == (1, 0)
+    assert cost("eva2", LIKES_SUSHI) == (2, 0)  # Its entries are consolidated too.
 
 
 def test_a_chat_message_reaches_the_llm_extractor(client: ApiClient) -> None:

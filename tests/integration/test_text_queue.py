@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, replace
 from io import BytesIO
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -311,6 +311,22 @@ async def test_an_import_lasts_until_its_entries_are_consolidated(ana: Writer) -
     await ana.drain()
     assert (await ana.get_status(file)).state == "ingested"
     assert [entry.quote for entry in (await ana.twin.memory.profile()).current] == [JAZZ]
+
+
+async def test_an_existing_profile_is_consolidated_while_no_room_waits(ana: Writer) -> None:
+    await ana.activate(None)
+    await ana.upload("note", "I love pizza.", "I hate cheese.")
+    await ana.drain(has_llm=False)
+
+    schedule = AsyncMock()
+    await ana.activate(ana.model, schedule_consolidation=schedule)
+    assert len((await ana.twin.memory.profile()).current) == 2
+    assert not await ana.twin.memory.has_waiting_text()
+    schedule.assert_awaited_once()
+
+    ana.model.consolidation = '{"ends": [{"earlier": 1, "later": 2}]}'
+    await ana.drain()
+    assert len((await ana.twin.memory.profile()).current) == 1
 
 
 async def test_an_import_that_cannot_be_consolidated_ends_with_a_warning(ana: Writer) -> None:

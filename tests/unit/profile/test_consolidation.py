@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from actors.consolidation.consolidator import MANY_ENTRIES, MAX_REQUEST_CHARS
+from actors.profile.corrections import build_correction
 from actors.profile.disclosure import DisclosurePolicy
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.events.twin import EntriesLinked, PreferenceStated
@@ -106,6 +107,16 @@ async def test_credentials_are_not_shown_and_a_single_line_needs_no_request(ana:
     await ana.like("karting", "my password is hunter2!x")
     await ana.consolidate()
     assert not ana.llm.requests
+
+
+async def test_a_disowned_entry_does_not_return_in_other_words(ana: Ana) -> None:
+    disowned = await ana.like("motor sport")
+    await ana.append(build_correction(ana.memory.fold, disowned, "not_me", "key", ana.tick()))
+    ana.llm.answer = lambda _: {"repeats": [{"earlier": 1, "later": 2}]}
+    await ana.upload("I love karting.")
+
+    assert ana.llm.requests[0].count(". !") == 1
+    assert not ana.memory.fold.profile.current
 
 
 async def test_a_days_entries_cost_one_small_request_with_their_neighbours(ana: Ana) -> None:
