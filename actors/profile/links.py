@@ -106,8 +106,14 @@ class LinkState(BaseModel):
 
 
 def _hide_like(statement: Statement, secret: Statement) -> Statement:
-    """Return a statement that is as private as a secret. The mediator still gets a hard limit, unless both are one."""
-    audience = "mediator" if statement.value.is_hard and not secret.value.is_hard else secret.audience
+    """Return a statement that is as private as a secret.
+
+    A limit or wish for the mediator is worded without its cause, so the mediator keeps it: a wish unless the person
+    asked for secrecy, and a limit unless the secret is one too.
+    """
+    is_bare_limit = statement.value.is_hard and not secret.value.is_hard
+    is_bare_wish = statement.audience == "mediator" and not secret.confidential
+    audience = "mediator" if is_bare_limit or is_bare_wish else secret.audience
     return hide_statement(statement, audience, confidential=secret.confidential)
 
 

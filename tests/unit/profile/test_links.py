@@ -177,6 +177,15 @@ def test_what_gives_a_secret_away_is_secret_until_its_person_shares_it(relation:
     assert life.list_spoken() == ["hint"]
 
 
+@pytest.mark.parametrize(("confidential", "audience"), [(False, "mediator"), (True, "self")])
+def test_the_mediator_keeps_a_wish_that_is_linked_to_its_cause(confidential: bool, audience: str) -> None:
+    life = Life()
+    life.say("cause", **SECRET, confidential=confidential)
+    life.say("wish", private=True, audience="mediator")
+    life.link("wish", "repeats", "cause")
+    assert life.entries["wish"].audience == audience
+
+
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "do_not_use"])
 def test_what_was_taken_back_returns_only_if_it_is_said_anew(change: Change) -> None:
     life = Life("coffee", "espresso")
