@@ -179,4 +179,5 @@ class Help(ExtractedClaim):
 
     def build_value(self, _: ZoneInfo) -> Offer:
         """Convert this claim to a profile value, given the author's time zone."""
-        return Offer(text=self.object, subject=self.only_for or None)
+        text = f"{self.object}, if {self.more.only_if}" if self.more.only_if else self.object
+        return Offer(text=text, subject=self.only_for or None)

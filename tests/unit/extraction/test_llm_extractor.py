@@ -134,6 +134,11 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
         Offer(text="drive people"),
     ),
     (
+        "Three seats are free, if we leave early.",
+        claim("offer", "Three seats", "drive people", more={"only_if": "we leave early"}),
+        Offer(text="drive people, if we leave early"),
+    ),
+    (
         "Lume is dark on Mondays.",
         claim("knowledge", "is dark", "Lume", available=False, repeats=[{"rrule": "FREQ=WEEKLY;BYDAY=MO"}]),
         Knowledge(subject="Lume", available=False, recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=MO"),)),
