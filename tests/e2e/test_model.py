@@ -210,7 +210,8 @@ def test_a_chat_message_reaches_the_llm_extractor(client: ApiClient) -> None:
 
 
 def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelEndpoint) -> None:
-    client.create_group("thrift", {"ida": {"a.md": f"{LIKES_SUSHI}I ramble.\n"}})
+    client.create_group("thrift", {"ida": {"a.md": LIKES_SUSHI}})
+    client.upload("ida-thrift", {"b.md": "I ramble.\n"})  # It spends the budget, and leaves nothing to consolidate.
     asked = len(endpoint.requests)
     answer = client.ask("ida-thrift", "Is there anything you can't eat?")
     assert "peanut" in answer["answer"]
