@@ -45,13 +45,13 @@ def read_people(folder: Path, split: str, seed: int) -> list[tuple[Preference, .
 
 async def count_reached(twin: ProbedTwin, preferences: Sequence[Preference], llm: ChatModel | None) -> Counter[str]:
     """Count by prompt the preferences that their questions bring up. The `llm` only writes the searches."""
+    searches: dict[str, Sequence[str]] = {preference.question: () for preference in preferences}
+    if llm:
+        written = await asyncio.gather(*(write_searches(llm, question) for question in searches))
+        searches = dict(zip(searches, written, strict=True))
 
-    async def advise(preference: Preference) -> dict[str, str]:
-        searches = await write_searches(llm, preference.question) if llm else ()
-        return await twin.probe_advice(preference.question, preference.options, searches)
-
-    advice = await asyncio.gather(*map(advise, preferences))
-    chats = await twin.probe_chats([preference.question for preference in preferences])
+    advice = [await twin.probe_advice(question, options, searches[question]) for _, question, options in preferences]
+    chats = await twin.probe_chats(searches)
 
     reached = Counter[str]()
     for preference, prompts, (chat, _) in zip(preferences, advice, chats, strict=True):

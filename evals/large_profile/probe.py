@@ -1,7 +1,7 @@
 """Drive a real twin through its public methods, and return the text that each of its prompts holds."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import cast
 
 from evals.faithfulness.bench_twin import NOW
@@ -12,6 +12,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import PARSE
 from parley.chat import Answer
 from parley.clock import FixedClock
+from parley.events.chat import MessageSent
 from parley.identity import derive_id
 from parley.issues.choice import ChoiceIssue
 from parley.issues.request import IssueRequest, OptionRequest
@@ -120,20 +121,24 @@ class ProbedTwin(VolatileTwin):
             brief = await self.twin.brief(PROJECT.id, question.message)
         return _describe_choice("brief", brief.list_sources(), recording)
 
-    async def probe_chats(self, texts: Sequence[str], llm: ChatModel | None = None) -> list[tuple[str, Answer]]:
-        """Send each text in a session of its own, and return its first prompt and its answer.
+    async def probe_chats(
+        self, questions: Mapping[str, Sequence[str]], llm: ChatModel | None = None
+    ) -> list[tuple[str, Answer]]:
+        """Ask each question, given with its searches, in a session of its own. Return its first prompt and its answer.
 
         All are journaled before any is answered, so that no prompt depends on the order of the answers.
         """
 
-        async def reply(session: str, message: str) -> tuple[str, Answer]:
-            with record_requests(llm) as recording:
-                answer = await self.twin.reply(session, message)
+        async def reply(sent: MessageSent) -> tuple[str, Answer]:
+            with record_requests(llm, questions[sent.content]) as recording:
+                answer = await self.twin.reply(sent.session_id, sent.message_id)
             return recording.requests[0], answer
 
-        messages = [await self.build_message(text, str(number), NOW) for number, text in enumerate(texts)]
+        messages = []
+        for text, searches in questions.items():
+            messages.append(await self.build_message(text, derive_id("session", text, *searches).hex, NOW))
         await self.append(messages)
-        return await asyncio.gather(*(reply(new.event.session_id, new.event.message_id) for new in messages))
+        return await asyncio.gather(*(reply(new.event) for new in messages))
 
 
 async def write_searches(llm: ChatModel, question: str, options: Sequence[str] = ()) -> tuple[str, ...]:

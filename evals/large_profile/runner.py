@@ -90,8 +90,9 @@ class Study:
                 await twin.import_life(self._llm)
                 await self._inspect_links(twin, cases)
                 for label, by_question in searches.items():
-                    await self._ask_with_searches(twin, cases, label, by_question)
-                await self._ask_in_chat(twin, cases)
+                    await self._ask_outside_chat(twin, cases, label, by_question)
+                for label, by_question in searches.items():  # last, because a twin remembers its chats
+                    await self._ask_in_chat(twin, cases, label, by_question)
 
         self.figures |= {row: summarise(readings) for row, readings in self._readings.items()}
         if self._llm:
@@ -118,7 +119,7 @@ class Study:
         self._grades[len(twin.life)].update(counts)
         self.details += [{"size": len(twin.life), **other} for other in others]
 
-    async def _ask_with_searches(
+    async def _ask_outside_chat(
         self, twin: ProbedTwin, cases: Cases, label: str, searches: Mapping[str, tuple[str, ...]]
     ) -> None:
         """Put each question to a room, and ask for a brief and a recommendation on it."""
@@ -128,25 +129,28 @@ class Study:
 
         for (name, question), (prompts, ballot), brief in zip(questions.items(), rooms, briefs, strict=True):
             advice = await twin.probe_advice(question.text, question.options, question.searches)
-            self._read_prompts(twin, cases, name, prompts | brief | advice, f", {label}")
+            self._read_prompts(twin, cases, name, prompts | brief | advice, label)
             self._grades[len(twin.life)].update(grade_ballot(ballot, question.options))
 
-    async def _ask_in_chat(self, twin: ProbedTwin, cases: Cases) -> None:
+    async def _ask_in_chat(
+        self, twin: ProbedTwin, cases: Cases, label: str, searches: Mapping[str, tuple[str, ...]]
+    ) -> None:
         """Ask each question in the person's own chat."""
-        chats = await twin.probe_chats([question.message for question in cases.questions.values()], self._llm)
+        questions = {question.message: searches[name] for name, question in cases.questions.items()}
+        chats = await twin.probe_chats(questions, self._llm)
         for name, (chat, answer) in zip(cases.questions, chats, strict=True):
-            self._read_prompts(twin, cases, name, {"chat": chat})
+            self._read_prompts(twin, cases, name, {"chat": chat}, label)
             self._grades[len(twin.life)].update(grade_answer(answer, cases.planted[name]))
             if self._llm:
                 self.details.append({"size": len(twin.life), "question": name, "answer": answer.text})
 
     def _read_prompts(
-        self, twin: ProbedTwin, cases: Cases, question: str, prompts: Mapping[str, str], suffix: str = ""
+        self, twin: ProbedTwin, cases: Cases, question: str, prompts: Mapping[str, str], label: str
     ) -> None:
-        """Note what a question's prompts hold, each in the row of its name and the `suffix`."""
+        """Note what a question's prompts hold, each in the row of its name and the searches' `label`."""
         table = f"{len(twin.life)} entries, {'linked by the LLM' if self._llm else 'no links (scripted)'}"
         for name, text in prompts.items():
-            row = f"{table}: {name}{suffix}"
+            row = f"{table}: {name}, {label}"
             reading = read_prompt(name, text, cases.planted[question], cases, twin.life)
             self._readings[row].append(reading)
 

@@ -23,7 +23,7 @@ async def test_each_prompt_of_a_small_twin_holds_all_that_it_needs_and_nothing_f
     prompts, ballot = await twin.probe_room(QUESTION)
     prompts |= await twin.probe_advice(QUESTION.text, QUESTION.options, QUESTION.searches)
     prompts |= await twin.probe_brief(QUESTION)
-    [(prompts["chat"], _)] = await twin.probe_chats([QUESTION.text])
+    [(prompts["chat"], _)] = await twin.probe_chats({QUESTION.message: QUESTION.searches})
 
     assert ballot.llm_failure is None
     for name, text in prompts.items():
