@@ -240,6 +240,18 @@ def locomo(
 
 
 @register
+def lifebench(
+    data: Data,
+    appointments: Annotated[bool, Option("--appointments", help="Import and look for appointments too.")] = False,
+) -> Benchmark:
+    """Score the first search in a year of notes and messages (LifeBench)."""
+    from evals.faithfulness import lifebench
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(lifebench.run, data, faithfulness_report.print_results, {"appointments": appointments})
+
+
+@register
 def prefeval(data: Data) -> Benchmark:
     """Score the recall of stated preferences (PrefEval)."""
     from evals.faithfulness import prefeval

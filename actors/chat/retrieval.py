@@ -34,6 +34,9 @@ log = logging.getLogger(__name__)
 MAX_MEMORIES = 30
 """On unseen questions, the best 5 memories hold the answer 68 % of the time, 12 hold it 83 %, and 24 hold it 91 %."""
 
+MAX_CHARS = 9_000
+"""The length of the best memories together."""
+
 _MAX_TURNS = 200  # The prompt takes as many of them as fit.
 _RECENT_TURNS = 6
 _MAX_NEAR_CITED = 8
@@ -42,7 +45,6 @@ _EXCERPT_NEIGHBOURS = 4
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
-_MAX_CHARS = 9_000  # of the best memories together
 _INDEX_BATCH_SIZE = 200
 _GRACE_DAYS = 90  # for which a fact that has ended is still found
 
@@ -320,7 +322,7 @@ class Retrieval:
             return
 
         total_chars = list(accumulate(len(memory.text) for memory in best[:MAX_MEMORIES]))
-        fitting = bisect_right(total_chars, _MAX_CHARS)
+        fitting = bisect_right(total_chars, MAX_CHARS)
         best = best[: max(1, fitting)]
         found.add(map(found.register, best))
 
