@@ -31,6 +31,7 @@ from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request
+from actors.chat.workspace import SearchMemory
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
@@ -50,6 +51,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
+from parley.text.temporal.date_forms import DateRange
 from parley.text.words import split_words
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
@@ -315,17 +317,18 @@ class TwinChat:
         """
         found = await self._retrieval.gather(search)
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
-        if self._dependencies.model:  # Code reads all entries.
+        if self._dependencies.model and search.text:  # Code reads all entries.
             found.nearest = await self._memory.selector.rank([search.text, *written])
         return found
 
     def _build_toolbox(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
         """Build the tools for one message. They search with the rights of its sender."""
 
-        async def search_again(query: str) -> AnswerRequest:
-            """Search for another query with the sender's rights, and return the results as a new request."""
-            new_search = replace(search, text=query)
-            found = await self._retrieve(new_search, fresh)
+        async def search_again(tool: SearchMemory) -> AnswerRequest:
+            """Run another search with the sender's rights, and return the results as a new request."""
+            period = DateRange(*tool.period) if tool.period else None
+            new_search = replace(search, text=tool.query, period=period, person=tool.person or "")
+            found = await self._retrieve(new_search, () if new_search.is_filtered else fresh)
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 
         async def search_decisions(query: str, at: datetime) -> list[FoundDecision]:

@@ -70,6 +70,7 @@ know why. A list of decisions or of a plan's items may be as long as it needs.""
 TOOLS_NOTE = """
 Reply with the tag [tools] alone if you need something that no "result" gives yet:
 - a search with better words than the message's, as for a follow-up whose answer is not in the evidence
+- a search of certain days ("yesterday", "last spring"), or of what was written with a certain person
 - the calendar for days that are past or not all listed
 - decisions or items of a plan that are not listed, or what held on an earlier day"""
 """Added to the `audience` if tools may be used."""

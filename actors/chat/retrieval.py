@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import accumulate, batched, islice
 from math import ceil, sumprod
+from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
@@ -18,7 +19,7 @@ from actors.profile.citations import contains_words
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
-from memory.retrieval.query import strip_names, to_first_person
+from memory.retrieval.query import has_name, strip_names, to_first_person
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import ItemImported
@@ -28,6 +29,7 @@ from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
+from parley.text.temporal.date_forms import DateRange
 
 log = logging.getLogger(__name__)
 
@@ -62,6 +64,8 @@ class RetrievalRequest:
         wide: Also retrieve the text around the best memories, which is everything if there is little, and votes.
         sayable: What the twin may tell a guest, beside the texts that those projects have anyway.
         cited: What the last answer cited. It is fetched again, because the sender may no longer see all of it.
+        period: Retrieve only the texts from these days.
+        person: Retrieve only the texts that are by, with or about the person of this name.
     """
 
     text: str
@@ -72,6 +76,13 @@ class RetrievalRequest:
     wide: bool = False
     sayable: Sayable = field(default_factory=Sayable)
     cited: Sequence[Evidence] = ()
+    period: DateRange | None = None
+    person: str = ""
+
+    @property
+    def is_filtered(self) -> bool:
+        """Whether only the texts of a period or a person are wanted."""
+        return bool(self.period or self.person)
 
     def allows(self, memory: Memory) -> bool:
         """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""
@@ -130,12 +141,16 @@ class Retrieval:
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
         self._principal = principal
         self._dependencies = dependencies
-        self._names = [principal.name, *principal.aliases]
         self.shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
         self._indexing = asyncio.Lock()
         self._indexed_version = 0  # of the last event that `index_backlog` has handled
         self._indexed_early: set[str] = set()  # journal IDs that the index got before the store
+
+    @property
+    def _names(self) -> list[str]:
+        """The person's current name and aliases."""
+        return [self._principal.name, *self._principal.aliases]
 
     async def load_namespace(self) -> Namespace:
         """Return the keyword index of the person's memories, which is built on first use. Raises `RetrievalError`."""
@@ -204,8 +219,10 @@ class Retrieval:
     async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Retrieve the turns, memories, graph facts, decisions and project texts for a message, all at once.
 
-        A source that is unavailable is named in `missing`.
+        A source that is unavailable is named in `missing`. A search by period or person finds only texts.
         """
+        if request.is_filtered:
+            return await self._gather_filtered(request)
         started = time.perf_counter()
 
         # Separate results keep the order independent of timing.
@@ -241,6 +258,28 @@ class Retrieval:
             excerpt = [message, *islice(namespace.find_surrounding([message]), _EXCERPT_NEIGHBOURS)]
             excerpts.add(excerpts.register(memory) for memory in excerpt if not has_credentials(memory.text))
         return [cite_memory(memory) for memory in written], excerpts
+
+    async def _gather_filtered(self, request: RetrievalRequest) -> Retrieved:
+        """Retrieve the memories and project texts of the request's period and person."""
+        found = Retrieved()
+        await self._search_memories(request, found)
+
+        for project in await self._list_projects(request):
+            try:
+                texts, _ = await self.shared.search(project, request.text, _MAX_SURROUNDING)
+                found.add(text for text in texts if self._passes_filter(text, request))
+            except RetrievalError:
+                found.missing.append(f"project {project}")
+        return found
+
+    def _passes_filter(self, text: Evidence, request: RetrievalRequest) -> bool:
+        """Whether a project's text is from the request's period, and is by or about its person."""
+        if request.person and not has_name(f"{text.speaker or ''} {text.quote}", request.person):
+            return False
+        if request.period is None:
+            return True
+        day = text.valid_from and text.valid_from.astimezone(ZoneInfo(self._principal.timezone)).date()
+        return day is not None and request.period.first <= day <= request.period.last
 
     async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""
@@ -310,23 +349,32 @@ class Retrieval:
         return memories + [memory for memory in nearby if not has_credentials(memory.text)]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
-        """Add to `found` the best memories that the sender may see and, in a wide search, the text around them."""
+        """Add to `found` the best memories that the sender may see and, in a wide search, the text around them.
+
+        A wide search by period or person adds its other results instead.
+        """
         try:
             namespace = await self.load_namespace()
             # The personal graph also holds names from private files, so it is never read for a guest.
-            entities = await self._find_entities(request.text) if request.projects is None else []
-            now = self._dependencies.clock.now()
-            best = await namespace.search(MemoryQuery(request.text, self._names, now, request.allows, entities))
+            entities = await self._find_entities(request.text) if request.text and request.projects is None else []
+            now = self._dependencies.clock.now().astimezone(ZoneInfo(self._principal.timezone))
+            query = MemoryQuery(
+                request.text, self._names, now, request.allows, entities, request.period, request.person
+            )
+            ranked = await namespace.search(query)
         except RetrievalError:
             found.missing.append("memories")
             return
 
-        total_chars = list(accumulate(len(memory.text) for memory in best[:MAX_MEMORIES]))
+        total_chars = list(accumulate(len(memory.text) for memory in ranked[:MAX_MEMORIES]))
         fitting = bisect_right(total_chars, MAX_CHARS)
-        best = best[: max(1, fitting)]
+        best = ranked[: max(1, fitting)]
         found.add(map(found.register, best))
 
-        if request.wide:
+        if request.wide and request.is_filtered:
+            rest = ranked[len(best) :]
+            found.surrounding += [found.register(memory) for memory in rest if not has_credentials(memory.text)]
+        elif request.wide:
             nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
             questions = filter(request.allows, namespace.search_questions(request.text))
             found.surrounding += [

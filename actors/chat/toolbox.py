@@ -27,7 +27,7 @@ from actors.chat.workspace import (
 )
 from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import cite_appointment, cite_entries
+from actors.profile.citations import cite_appointment, cite_entries, introduce_author
 from graph.ontology import PREFERENCE_RELATIONS, Relation, twin
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
@@ -43,7 +43,7 @@ from parley.text.quotation import quote_text
 
 _MAX_OPTIONS = 24
 _MAX_QUOTE_CHARS = 120
-_MAX_MATCHES = 8  # decisions, with a query
+_MAX_MATCHES = 8  # texts, or decisions with a query
 _MAX_LISTED = 20  # decisions, without a query
 _MAX_RELATED = 40
 _LIFETIME_DAYS = 36_500
@@ -54,13 +54,13 @@ class Toolbox:
     """Implements `ToolRunner`, and runs the tool behind a button.
 
     Attributes:
-        search: Retrieves for another text, with the rights of the same sender.
+        search: Runs another search, with the rights of the same sender.
         search_decisions: Finds the decisions for a text that held at a time, with the same rights.
         find_chats: Retrieves the chats with somebody, by their name. It is for the owner only.
     """
 
     dependencies: TwinDependencies
-    search: Callable[[str], Awaitable[AnswerRequest]]
+    search: Callable[[SearchMemory], Awaitable[AnswerRequest]]
     search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
     find_chats: Callable[[str], Awaitable[AnswerRequest]]
 
@@ -79,11 +79,11 @@ class Toolbox:
         if not isinstance(tool, SearchMemory):
             return request.add_results(*await self._read_or_explain(tool, request, in_full=True))
 
-        found = await self.search(tool.query)
+        found = await self.search(tool)
         passages = interleave([found.passages, request.passages])
         decisions = interleave([found.decisions, request.decisions])
         return replace(
-            request.add_results(ToolResult(f"The evidence includes all that was found for {quote_text(tool.query)}")),
+            request.add_results(ToolResult(f"The evidence includes the best matches, if any, for {tool.describe()}")),
             passages=list({passage.evidence.id: passage for passage in passages}.values()),
             decisions=list({match.decision.id: match for match in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
@@ -94,8 +94,11 @@ class Toolbox:
         """Run a tool, and report its result in words that code writes."""
         if not isinstance(tool, SearchMemory):
             return join_results("profile", await self._read_or_explain(tool, request))
+        if tool.period or tool.person:
+            return _list_texts(await self.search(tool))
+
         similarity = SimilarityService(self.dependencies.embedder)
-        reply = await search_everything(tool.query, await self.search(tool.query), similarity)
+        reply = await search_everything(tool.query, await self.search(tool), similarity)
         if reply is None:
             return Answer(text=DONT_KNOW, kind="unknown")
         return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
@@ -198,6 +201,13 @@ class Toolbox:
         if len(found) > limit:
             results.append(ToolResult("There are more. The project's page lists them all."))
         return results
+
+
+def _list_texts(found: AnswerRequest) -> Answer:
+    """Quote the best texts of a period or a person, except those with an outdated view."""
+    texts = [passage.evidence for passage in found.passages if not passage.superseded][:_MAX_MATCHES]
+    results = [ToolResult(f"{introduce_author(text)}: {quote_text(text.quote)}", (text,)) for text in texts]
+    return join_results("search", results) if results else Answer(text=DONT_KNOW, kind="unknown")
 
 
 def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:

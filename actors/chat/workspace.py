@@ -12,14 +12,53 @@ from parley.ports import Tool
 from parley.profile.categories import EntryCategory
 from parley.records import Evidence
 from parley.rooms.ballots import Rating
+from parley.text.quotation import quote_text
 
 _MAX_DAYS = 31
 
 
 class SearchMemory(Tool):
-    """Search the person's notes, messages and profile, and what their projects share."""
+    """Search the person's notes, messages, appointments and profile, and what their projects share."""
 
-    query: str = Field(min_length=1, max_length=500, description="Complete in itself: names instead of pronouns.")
+    query: str = Field(
+        default="",
+        max_length=500,
+        description="A topic, title or place, with names instead of pronouns. May be empty, given days or a person.",
+    )
+    first_day: date | None = Field(
+        default=None, description="YYYY-MM-DD. Only what was written or scheduled from then."
+    )
+    last_day: date | None = None
+    person: str | None = Field(
+        default=None, max_length=100, description="Another person's name. Only what is by, with or about them."
+    )
+
+    @property
+    def period(self) -> tuple[date, date] | None:
+        """The first and last day to search. An open end is `date.min` or `date.max`."""
+        if not (self.first_day or self.last_day):
+            return None
+        return self.first_day or date.min, self.last_day or date.max
+
+    def describe(self) -> str:
+        """Say what is searched for, such as: "tent" with "Sam" from 2026-06-01."""
+        text = quote_text(self.query) if self.query else "anything"
+        if self.person:
+            text += f" with {quote_text(self.person)}"
+        if self.first_day:
+            text += f" from {self.first_day}"
+        if self.last_day:
+            text += f" until {self.last_day}"
+        return text
+
+    @model_validator(mode="after")
+    def _check_search(self) -> Self:
+        """Reject a search for nothing, and a reversed period."""
+        if not (self.query or self.period or self.person):
+            raise ValueError("give a query, a day or a person")
+        if self.first_day and self.last_day and self.first_day > self.last_day:
+            raise ValueError("give the earlier day first")
+        return self
 
 
 class SearchDecisions(Tool):

@@ -82,7 +82,7 @@ async def retrieve_passages(
         memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
         memories.sort(key=lambda memory: (memory.metadata["created_at"], memory.metadata.get("start", 0), memory.id))
         if len(memories) > max_passages or sum(len(memory.text) for memory in memories) > max_chars:
-            search = MemoryQuery("", [fold.name], now, visible.is_searchable)
+            search = MemoryQuery("", [fold.name], now, visible.is_searchable, is_topic=True)
             memories = await _search(namespace, search, queries, scale)
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")

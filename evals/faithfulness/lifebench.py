@@ -94,10 +94,9 @@ def _read_life(file: Path, bench: Bench) -> Life:
     life = Life.model_validate_json(file.read_bytes())
     records = {id: record for id, record in life.items.items() if bench.options["appointments"] or not record.end}
 
-    questions = []
     for asked in life.questions:
-        if evidence := asked.evidence & records.keys():
-            questions.append(LifeQuestion(question=asked.question, evidence=evidence))
+        asked.evidence.intersection_update(records)
+    questions = [asked for asked in life.questions if asked.evidence]
     return Life(name=life.name, items=records, questions=questions[: bench.limit])
 
 

@@ -1,38 +1,39 @@
-"""Search one person's memories: Mem0's cosine, and the stages that gain on it in the PrefEval or LoCoMo benchmark."""
+"""Search one person's memories: by Mem0's cosine, by words and titles, and by when and with whom they were written."""
 
 import heapq
 from bisect import bisect_left, insort
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections import ChainMap, defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import islice
+from itertools import chain, islice
 from typing import NamedTuple
 
+from memory.retrieval.catalogue import Catalogue, read_title
 from memory.retrieval.keyword_index import KeywordIndex, tokenize
-from memory.retrieval.query import find_names, find_subjects, strip_names, to_first_person
-from memory.retrieval.windows import (
-    Session,
-    find_session,
-    measure_coverage,
-    read_day,
-    score_in_context,
-    select_by_date,
-    sort_messages,
-)
+from memory.retrieval.query import find_names, find_people, find_periods, find_subjects, strip_names, to_first_person
+from memory.retrieval.ranking import ScoredSession, Terms, match_words, order_hits, score_in_context
+from memory.retrieval.windows import Session, find_session, read_day, sort_messages
 from parley.ports import MemoryStore
 from parley.records import Memory
+from parley.text.temporal.date_forms import DateRange
 from parley.text.temporal.dates import TIME_WORD
 
-_MAX_CANDIDATES = 60  # from each of vector and keyword search
-_MAX_SESSIONS = 12  # whose messages are ranked in context
+_MAX_CANDIDATES = 60
+_MAX_DATED_CANDIDATES = 200  # The vector search knows no period, so most of its results are from other times.
+_MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
+_MAX_SESSIONS = 80
+_MIN_SESSIONS = 16
+_ENOUGH_MEMORIES = 330  # Long sessions take time to score, so fewer of them are taken.
+_MAX_DELAY = timedelta(days=4)  # between an event and a text about it
 
-# Weights, in units of cosine: for all memories, and for imported messages among themselves.
-_WORDS_WEIGHT = 0.8
+# Weights, in units of cosine.
 _ENTITY_WEIGHT = 0.15
-_BM25_WEIGHT = 0.25
+_PERSON_WEIGHT = 0.3
 _SPEAKER_WEIGHT = 0.2
-_DATE_WEIGHT = 0.5
+_PERIOD_WEIGHT = 0.4
+_AFTER_PERIOD_WEIGHT = 0.3
+
 _MAX_SMALL_NAMESPACE = 500  # memories; above this, only the hits' own files would fit in a prompt
 
 
@@ -40,11 +41,14 @@ class MemoryQuery(NamedTuple):
     """A search request.
 
     Attributes:
-        text: The question.
+        text: The question. It may be empty if there is a period or a person.
         names: The name and aliases of the owner of the memories.
-        at: The current time, for expiry and relative dates.
+        at: The current time, for expiry and relative dates. Days are counted in its zone.
         allowed: The access filter. Other memories are neither returned nor used as context.
         entities: The names of the graph entities that match the question.
+        period: Search only what is from these days.
+        person: Search only what names this person, or is from a conversation with them.
+        is_topic: The days and people in the text are options to choose from, and do not say where to look.
     """
 
     text: str
@@ -52,14 +56,33 @@ class MemoryQuery(NamedTuple):
     at: datetime
     allowed: Callable[[Memory], bool]
     entities: Sequence[str] = ()
+    period: DateRange | None = None
+    person: str = ""
+    is_topic: bool = False
 
     def admits(self, memory: Memory) -> bool:
         """Whether a memory is allowed and has not expired."""
         return self.allowed(memory) and not is_expired(memory, self.at)
 
 
+class _Signals(NamedTuple):
+    """What speaks for the memories in one search.
+
+    Attributes:
+        matches: How well each fits the question's meaning and words, by ID.
+        bonuses: What each gains from the period, the people and the entities that were asked about, by ID.
+        terms: The question's weighted words.
+        subjects: The names of those whom the question is about.
+    """
+
+    matches: defaultdict[str, float]
+    bonuses: defaultdict[str, float]
+    terms: Terms
+    subjects: set[str]
+
+
 class Namespace:
-    """An index of one person's memories by ID, event, keyword, chat session and place in a file.
+    """An index of one person's memories by ID, event, keyword, time, person, chat session and place in a file.
 
     Earlier questions resemble a new one more than its answer does, so they are indexed apart.
 
@@ -77,7 +100,7 @@ class Namespace:
         self._events: dict[str, list[str]] = {}
         self._files: dict[str, list[tuple[int, str]]] = {}  # the start and ID of each passage, in order
         self._sessions: dict[Session, dict[str, Memory]] = {}
-        self._speakers: set[str] = set()
+        self._catalogue = Catalogue()
         for memory in memories:
             self.add(memory)
 
@@ -91,14 +114,13 @@ class Namespace:
             self._questions[memory.id] = memory
             self._question_index.add(memory.id, memory.text)
         else:
-            self._index.add(memory.id, memory.text)
+            self._index.add(memory.id, f"{read_title(memory)}\n{memory.text}")
+            self._catalogue.add(memory)
 
         if _is_passage(memory):
             insort(self._files.setdefault(memory.metadata["sha256"], []), (memory.metadata["start"], memory.id))
         if (session := find_session(memory)) is not None:
             self._sessions.setdefault(session, {})[memory.id] = memory
-            if speaker := memory.metadata.get("speaker"):
-                self._speakers.add(speaker)
 
     def forget(self, journal_ids: Iterable[str]) -> None:
         """Remove the memories of these journal events from the index. The store is not changed."""
@@ -113,6 +135,7 @@ class Namespace:
 
         index = self._question_index if self._questions.pop(id, None) else self._index
         index.remove(id)
+        self._catalogue.remove(memory)
         if _is_passage(memory):
             places = self._files[memory.metadata["sha256"]]
             del places[bisect_left(places, (memory.metadata["start"], id))]
@@ -187,20 +210,35 @@ class Namespace:
     async def search(self, search: MemoryQuery) -> list[Memory]:
         """Return the matching memories, best first, and each wording once.
 
-        Imported messages are ordered by context within the places that messages get, so they crowd out no note.
+        A period or person in the question's words only raises the memories that fit, because code may misread them.
 
         Raises:
             RetrievalError: The store is unavailable.
         """
-        question = to_first_person(search.text, search.names)
-        nearest = await self._memory_store.search(self._person, question, limit=_MAX_CANDIDATES, questions=False)
-        ranked = self._rank_memories(search, nearest)
+        hints = "" if search.is_topic else search.text
+        periods = [search.period] if search.period else find_periods(hints, search.at.date())
+        nearest = await self._find_nearest(search, _MAX_DATED_CANDIDATES if periods else _MAX_CANDIDATES)
 
-        messages = iter(self._rank_messages(search, nearest) if self._sessions else ())
-        for place, memory in enumerate(ranked):
-            if find_session(memory):
-                ranked[place] = next(messages, memory).with_score(memory.score)
-        return deduplicate(ranked)
+        speakers = find_names(hints, self._catalogue.speakers)
+        by_words, terms = match_words(self._index, strip_names(search.text, [*search.names, *speakers]))
+        matches = _read_cosines(nearest)
+        for id, score in by_words.items():
+            matches[id] += score
+
+        people = [search.person] if search.person else find_people(hints, search.names, speakers)
+        dated = self._score_periods(periods, search)
+        bonuses = defaultdict(float, self._score_entities(search))
+        for id, score in dated.items():
+            bonuses[id] += score
+        for id in self._find_with(people, search):
+            bonuses[id] += _PERSON_WEIGHT
+
+        subjects = find_subjects(search.text, search.names, speakers)
+        signals = _Signals(matches, bonuses, terms, subjects)
+        sessions = self._select_sessions(self._restrict(search), signals, nearest)
+        scores = order_hits([self._score_session(session, search, signals) for session in sessions], matches)
+        memories = {memory.id: memory for session in sessions for memory in session}
+        return deduplicate((memories[id].with_score(score) for id, score in scores.items()), dated)
 
     def search_messages(self, words: str) -> list[Memory]:
         """Return the 60 imported messages that best match the words, or all if there are no more."""
@@ -212,74 +250,87 @@ class Namespace:
         matches = (self.known[id] for id in self._index.search(words))
         return list(islice(filter(find_session, matches), _MAX_CANDIDATES))
 
-    def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
-        """Rank the allowed, unexpired memories that the vector search (`nearest`), keywords or entities find.
+    async def _find_nearest(self, search: MemoryQuery, limit: int) -> list[Memory]:
+        """Return the memories that are closest to the question in meaning, each with its cosine as `score`."""
+        if not search.text.strip():
+            return []
+        question = to_first_person(search.text, search.names)
+        return await self._memory_store.search(self._person, question, limit=limit, questions=False)
 
-        The score adds the cosine, the coverage of the question's words, and a bonus for named entities.
+    def _restrict(self, search: MemoryQuery) -> MemoryQuery:
+        """Return a query whose access filter also requires its period and its person, if it has any."""
+        required: list[set[str]] = []
+        if search.period:
+            required.append(self._catalogue.find_during(search.period, search.at.tzinfo))
+        if search.person:
+            required.append(self._find_with([search.person], search))
+        if not required:
+            return search
 
-        Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code.
-        """
-        words = strip_names(search.text, search.names)
-        cosines = _read_cosines(nearest)
-        terms = self._index.weigh_terms(words)
-        entities = self._score_entities(search)
+        fitting = set.intersection(*required)
+        return search._replace(allowed=lambda memory: memory.id in fitting and search.allowed(memory))
 
-        candidates = {id: self.known[id] for id in (*self._index.search(words, limit=_MAX_CANDIDATES), *entities)}
-        candidates |= {memory.id: memory for memory in nearest}
-        scored = []
-        for id, memory in candidates.items():
-            if search.admits(memory):
-                score = cosines[id] + _WORDS_WEIGHT * measure_coverage(terms, [id]) ** 2 + entities.get(id, 0.0)
-                scored.append(memory.with_score(score))
-        return sorted(scored, key=lambda memory: (-memory.score, memory.id))
+    def _find_with(self, people: Iterable[str], search: MemoryQuery) -> set[str]:
+        """Return the IDs of the memories that name any of these people, or are from a conversation with them."""
+        found: set[str] = set()
+        for name in people:
+            found.update(self._index.find_containing(name), self._catalogue.find_with(name, search.admits))
+        return found
 
-    def _rank_messages(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
-        """Rank the imported chat messages of the days and threads that best match the question, best first.
+    def _score_periods(self, periods: Iterable[DateRange], search: MemoryQuery) -> dict[str, float]:
+        """Return a bonus by memory ID for being from one of the periods, and a smaller one for the days after it."""
+        during: set[str] = set()
+        after: set[str] = set()
+        for period in periods:
+            during |= self._catalogue.find_during(period, search.at.tzinfo)
+            if period.last < search.at.date():
+                after |= self._catalogue.find_during(DateRange(period.last, period.last + _MAX_DELAY), search.at.tzinfo)
+        return dict.fromkeys(after, _AFTER_PERIOD_WEIGHT) | dict.fromkeys(during, _PERIOD_WEIGHT)
 
-        Each is scored with its neighbours, its date and its writer. A speaker's name in the question says who wrote the
-        answer, not what is in it.
-        """
-        speakers = find_names(search.text, self._speakers)
-        words = strip_names(search.text, [*search.names, *speakers])
+    def _select_sessions(self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory]) -> list[list[Memory]]:
+        """Return the most promising allowed memories: a message with its day of the conversation, any other alone."""
+        memories = ChainMap(self.known, {memory.id: memory for memory in nearest})  # The store may be ahead.
 
-        matches = _read_cosines(nearest)
-        terms = self._index.weigh_terms(words)
-        entities = self._score_entities(search)
-        bm25 = self._index.search(words, limit=3 * _MAX_CANDIDATES)
-        best_bm25 = max(bm25.values(), default=1.0)
-        for id, score in bm25.items():
-            matches[id] += _BM25_WEIGHT * score / best_bm25
+        def is_admitted(id: str) -> bool:
+            return search.admits(memories[id])
 
-        dated = select_by_date(search.text, self._sessions, search.at.date())
-        subjects = find_subjects(search.text, search.names, speakers)
-        hits = {id: matches[id] + entities.get(id, 0.0) for id in (*matches, *entities)}
+        plain = islice(_take_best(signals.matches, is_admitted), _MAX_PLAIN_HITS)
+        totals = {id: signals.matches[id] + signals.bonuses[id] for id in {*signals.matches, *signals.bonuses}}
 
+        sessions: list[list[Memory]] = []
+        taken: set[str] = set()
+        for id in chain(plain, _take_best(totals, is_admitted)):
+            if id not in taken:
+                session = self._list_session(memories[id], search)
+                sessions.append(session)
+                taken.update(memory.id for memory in session)
+            if len(sessions) >= (_MAX_SESSIONS if len(taken) < _ENOUGH_MEMORIES else _MIN_SESSIONS):
+                break
+        return sessions
+
+    def _list_session(self, memory: Memory, search: MemoryQuery) -> list[Memory]:
+        """Return the allowed messages of an indexed message's thread and day, in order, or any other memory alone."""
+        session = find_session(memory)
+        if session is None or memory.id not in self.known:
+            return [memory]
+        return sort_messages(filter(search.admits, self._sessions[session].values()))
+
+    def _score_session(self, session: Sequence[Memory], search: MemoryQuery, signals: _Signals) -> ScoredSession:
+        """Score a session's memories. If the person asked about writes in it, what others write there counts less."""
+        by_subject: set[str] = set()
+        for memory in session:
+            data = memory.metadata
+            writers = search.names if data.get("sender") == self._person else [data.get("speaker")]
+            if signals.subjects.intersection(writers):
+                by_subject.add(memory.id)
+
+        matches = [signals.matches[memory.id] for memory in session]
         scores: dict[str, float] = {}
-        for session in self._select_sessions(search, hits, dated):
-            messages = sort_messages(filter(search.admits, self._sessions[session].values()))
-            in_context = score_in_context(messages, [matches[message.id] for message in messages], terms, search.text)
-            for message, score in zip(messages, in_context, strict=True):
-                scores[message.id] = score + entities.get(message.id, 0.0) + _DATE_WEIGHT * (session in dated)
-                data = message.metadata
-                writers = search.names if data.get("sender") == self._person else [data.get("speaker")]
-                if subjects.intersection(writers):
-                    scores[message.id] += _SPEAKER_WEIGHT
-
-        return [self.known[id] for id in sorted(scores, key=lambda id: (-scores[id], id))]
-
-    def _select_sessions(self, search: MemoryQuery, hits: Mapping[str, float], dated: set[Session]) -> list[Session]:
-        """Return up to `_MAX_SESSIONS` days of chat threads, ranked by the score of their best allowed message.
-
-        `hits` has the scores by memory ID. The sessions in `dated`, from the time that was asked about, get a bonus.
-        """
-        best = dict.fromkeys(dated, 0.0)
-        for id, score in hits.items():
-            memory = self.known.get(id)
-            if memory and (session := find_session(memory)) and search.admits(memory):
-                best[session] = max(best.get(session, 0.0), score)
-
-        scores = {session: score + _DATE_WEIGHT * (session in dated) for session, score in best.items()}
-        return heapq.nlargest(_MAX_SESSIONS, scores, key=lambda session: (scores[session], session))
+        for memory, score in zip(session, score_in_context(session, matches, signals.terms, search.text), strict=True):
+            scores[memory.id] = score + signals.bonuses[memory.id]
+            if by_subject and memory.id not in by_subject:
+                scores[memory.id] -= _SPEAKER_WEIGHT
+        return ScoredSession(self._catalogue.find_day(session[0].id, search.at.tzinfo), scores)
 
     def _score_entities(self, search: MemoryQuery) -> dict[str, float]:
         """Return a bonus by memory ID for naming one of `search.entities`. It is smaller for a frequent name.
@@ -299,6 +350,11 @@ def _is_passage(memory: Memory) -> bool:
     return "sha256" in memory.metadata and memory.metadata["source"] != "preference"
 
 
+def _take_best(scores: Mapping[str, float], is_found: Callable[[str], bool]) -> Iterator[str]:
+    """Yield the IDs for which `is_found` holds, highest score first."""
+    return filter(is_found, sorted(scores, key=lambda id: (-scores[id], id)))
+
+
 def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:
     """Return the cosines of a vector search by memory ID.
 
@@ -314,16 +370,17 @@ def is_expired(memory: Memory, at: datetime) -> bool:
     return last_day is not None and date.fromisoformat(last_day) < at.date()
 
 
-def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
+def deduplicate(ranked: Iterable[Memory], dated: Collection[str] = ()) -> list[Memory]:
     """Merge memories with the same author and words, keeping the latest at the best rank.
 
-    A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day.
+    A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day,
+    and so are the memories whose IDs are in `dated`, because their time was asked about.
     """
     copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
     for memory in ranked:
         words, names_time = _read_wording(memory.text)
         data = memory.metadata
-        day = read_day(memory) if names_time else None
+        day = read_day(memory) if names_time or memory.id in dated else None
         copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
     return [max(group, key=_recency_key).with_score(group[0].score) for group in copies.values()]
 

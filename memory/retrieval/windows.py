@@ -1,17 +1,13 @@
-"""Imported chat messages in their context: stored in windows, and scored with their question, speaker and day.
+"""Imported chat messages: grouped in sessions, and stored in windows.
 
 A window is a run of consecutive messages that share one row and one vector in Mem0. It is only a unit of storage: it
 keeps the text and metadata of each message, and is unpacked on every read, so access rules, evidence and erasure
 still apply to single messages.
-
-The weights of the scores are in units of cosine. They were chosen with `python -m evals locomo`.
 """
 
-import re
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime
-from statistics import fmean
 from string import punctuation
 
 from pydantic_core import from_json, to_json
@@ -21,19 +17,9 @@ from memory.retrieval.query import strip_vocatives
 from parley.identity import derive_id
 from parley.ports import NewMemory
 from parley.records import Memory
-from parley.text.temporal.dates import TIME_WORD, take_dates
 
 type Session = tuple[str, date]
 """One day of one thread."""
-
-_NEIGHBOUR_WEIGHT = 0.25
-_SESSION_WEIGHT = 0.15
-_COVERAGE_WEIGHT = 0.3
-_TIME_WEIGHT = 0.2
-_QUESTION_PENALTY = 0.05  # A question is rarely the answer.
-_OPENING_WEIGHT = 0.06  # News comes first.
-_MAX_DELAY_DAYS = 4  # between an event and a message about it
-_ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
 MIN_BULK_MESSAGES = 200
 """Fewer messages than this are cheap enough to be processed one by one, which is more precise."""
@@ -65,51 +51,6 @@ def sort_messages(messages: Iterable[Memory]) -> list[Memory]:
         return message.metadata["created_at"][:19], message.metadata.get("start", 0), message.id
 
     return sorted(messages, key=position)
-
-
-def select_by_date(question: str, sessions: Collection[Session], today: date) -> set[Session]:
-    """Return the sessions during, or just after, a period that the question names."""
-    periods, _ = take_dates(question.lower(), today, "latest")
-    selected: set[Session] = set()
-    for first, last in periods:
-        selected |= {(thread, day) for thread, day in sessions if first <= day and (day - last).days <= _MAX_DELAY_DAYS}
-    return selected
-
-
-def score_in_context(
-    session: Sequence[Memory], matches: Sequence[float], terms: Sequence[tuple[float, Mapping[str, int]]], question: str
-) -> Iterator[float]:
-    """Yield a score for each message of a session. A reply matches at least as well as the question before it.
-
-    Args:
-        session: The messages, in order.
-        matches: How well each matches by itself.
-        terms: The result of `KeywordIndex.weigh_terms`.
-        question: If it asks when, messages that name a time score higher.
-    """
-    best = max(matches, default=0.0)
-    asks_when = _ASKS_WHEN.search(question)
-    for index, message in enumerate(session):
-        is_reply = index > 0 and "?" in session[index - 1].text
-        own = max(matches[index], matches[index - 1]) if is_reply else matches[index]
-
-        near = slice(max(0, index - 2), index + 3)
-        score = own + _NEIGHBOUR_WEIGHT * (fmean(matches[near]) - own) + _SESSION_WEIGHT * (best - own)
-        score += _COVERAGE_WEIGHT * measure_coverage(terms, [neighbour.id for neighbour in session[near]])
-
-        if asks_when and TIME_WORD.search(message.text):
-            score += _TIME_WEIGHT
-        if message.text.endswith("?"):
-            score -= _QUESTION_PENALTY
-        yield score + _OPENING_WEIGHT / (1 + index // 2)
-
-
-def measure_coverage(terms: Sequence[tuple[float, Mapping[str, int]]], ids: Sequence[str]) -> float:
-    """Return the share, from 0 to 1, of a query's words that occur in any of the texts with these IDs.
-
-    `terms` comes from `KeywordIndex.weigh_terms`, so rare words count more.
-    """
-    return sum(share for share, counts in terms if not counts.keys().isdisjoint(ids))
 
 
 def is_message(memory: NewMemory) -> bool:

@@ -56,7 +56,20 @@ def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
     assert report["figures"]["evidence R@k"]["1"] == 1 > report["baselines"]["cosine + BM25"]["evidence R@k"]["1"]
 
 
-@pytest.mark.parametrize("name", ["prefeval", "locomo"])
+@pytest.mark.parametrize(("options", "count"), [((), 2), (("--appointments",), 3)])
+def test_lifebench_finds_each_kind_of_record(options: tuple[str, ...], count: int, tmp_path: Path) -> None:
+    at = "2025-03-04 10:00:00"
+    items = {
+        "note:1": {"at": at, "title": "Bike", "text": "The chain came off again."},
+        "sms:1": {"at": at, "contact": "Bo", "direction": "Receive", "text": "The shop opens at nine."},
+        "calendar:1": {"at": at, "end": "2025-03-04 11:00:00", "title": "Repair", "text": "Bring the receipt."},
+    }
+    questions = [{"question": "What happened in March?", "evidence": [id]} for id in items]
+    (tmp_path / "life.json").write_text(json.dumps({"name": "Ana", "items": items, "questions": questions}))
+    assert bench("lifebench", tmp_path, *options)["figures"] == {f"evidence for {count} questions": {"found": 1}}
+
+
+@pytest.mark.parametrize("name", ["prefeval", "locomo", "lifebench"])
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err

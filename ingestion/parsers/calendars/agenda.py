@@ -1,4 +1,4 @@
-"""Render a calendar as text: a line for each event, and then the user's notes."""
+"""Render a calendar as text: a line for each event, and then, in private, the user's notes and who takes part."""
 
 import re
 from collections.abc import Sequence
@@ -19,11 +19,13 @@ from ingestion.parsers.calendars.occurrences import (
     get_recurrence_id,
     infer_owner,
     is_invitation,
+    list_companions,
 )
 from ingestion.parsers.calendars.recurrence import Component
 from parley.text.locale import get_locale
 
 _MAX_NOTE_LENGTH = 400
+_MAX_COMPANIONS = 10
 _PASTED = re.compile(r"(?m)^(?:>|.*:(?: .*)?\r?\n)")
 """The start of pasted text: a quoted line, or a label such as "From: Otto" with more lines below."""
 _UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}
@@ -47,7 +49,7 @@ class RenderedAgenda(NamedTuple):
 
 
 def render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
-    """Render the user's own events, then their invitations, then the notes on their own events."""
+    """Render the user's own events, their invitations, the notes on their own events, and whom events are with."""
     user_zone = ZoneInfo(options.timezone)
     owner = infer_owner(f"{context.title} {context.name}", events, options.names)
     own = [event for event in events if not is_invitation(event, owner)]
@@ -63,9 +65,24 @@ def render_agenda(events: Sequence[Component], context: CalendarContext, options
         spans.setdefault((str(event["UID"]), get_recurrence_id(event, context.zone)), (start, end - 1))
 
     text = "".join(lines)
-    invitation_spans = ((ends[len(own)], ends[-1]),) if invited else ()
     notes_text, notes = _render_notes(own, user_zone, ends[-1])
-    return RenderedAgenda(text + notes_text, spans, invitation_spans, len(text), notes)
+    companions = _render_companions(events, owner, user_zone)
+
+    foreign = [(ends[len(own)], ends[-1])] if invited else []
+    if companions:
+        notes_end = ends[-1] + len(notes_text.encode())
+        foreign.append((notes_end, notes_end + len(companions.encode())))
+    return RenderedAgenda(text + notes_text + companions, spans, tuple(foreign), len(text), notes)
+
+
+def _render_companions(events: Sequence[Component], owner: frozenset[str], user_zone: ZoneInfo) -> str:
+    """Return a line such as "Review (2026-03-02): with Sam, Bo" for each event that names other people."""
+    lines: list[str] = []
+    for event in events:
+        if names := list_companions(event, owner):
+            day = _format_local_time(event, "DTSTART", user_zone)[:10]
+            lines.append(f"\n{_get_title(event)} ({day}): with {', '.join(names[:_MAX_COMPANIONS])}\n")
+    return "".join(lines)
 
 
 def _render_notes(

@@ -89,6 +89,16 @@ def is_invitation(event: Any, owner: frozenset[str]) -> bool:
     return organizer is not None and owner.isdisjoint({_normalize_address(organizer), name})
 
 
+def list_companions(event: Any, owner: frozenset[str]) -> list[str]:
+    """Return the names of an event's organiser and attendees, except `owner` and those who have only an address."""
+    names: list[str] = []
+    for guest in (event.get("ORGANIZER"), *_get_attendees(event)):
+        name = clean_property(getattr(guest, "params", {}).get("CN"))
+        if name and "@" not in name and owner.isdisjoint({_normalize_address(guest), name.casefold()}):
+            names.append(name)
+    return list(dict.fromkeys(names))
+
+
 def is_all_day(event: Any) -> bool:
     """Return whether an event has a date-only start or Outlook's all-day flag."""
     start = getattr(event.get("DTSTART"), "dt", None)

@@ -9,7 +9,7 @@ import pytest
 
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.namespace import MemoryQuery, Namespace, deduplicate, is_expired
-from memory.retrieval.query import strip_names, to_first_person
+from memory.retrieval.query import find_people, find_periods, strip_names, to_first_person
 from parley.records import Memory
 
 NOW = datetime(2026, 6, 2, tzinfo=UTC)
@@ -165,7 +165,52 @@ async def test_a_reply_is_found_by_its_question_unless_that_is_hidden() -> None:
 
 async def test_the_context_of_messages_does_not_crowd_out_a_closer_note() -> None:
     chat = [message(f"m{number}", f"Dinner {number}", sender="mel", created_at="2026-06-02") for number in range(9)]
-    assert (await search("Where should I go for dinner today?", *chat, memory("note", "No fish", 0.4)))[0] == "note"
+    assert (await search("Where should I go for dinner?", *chat, memory("note", "No fish", 0.4)))[0] == "note"
+
+
+async def test_the_closest_note_follows_the_best_five_texts_of_a_day_that_is_beside_the_point() -> None:
+    chat = [message(f"m{number}", f"Dinner {number}", sender="mel", created_at="2026-06-02") for number in range(40)]
+    assert "note" in (await search("Where should I go for dinner today?", *chat, memory("note", "No fish", 0.4)))[:6]
+
+
+async def test_texts_from_the_day_of_the_best_hits_come_before_slightly_closer_ones() -> None:
+    best = [memory(f"best{number}", f"Race {number}", 0.8) for number in range(5)]
+    others = memory("other day", "Tea", 0.3, created_at="2026-03-01"), memory("same day", "Sore legs", 0.2)
+    assert (await search("marathon", *best, *others))[5:] == ["same day", "other day"]
+
+
+async def test_a_repeated_text_is_found_on_the_day_asked_about() -> None:
+    days = [memory(day, "Gym", 0.3, created_at=day) for day in ("2026-03-02", "2026-05-04")]
+    assert (await search("What did I do on 2 March?", *days))[0] == "2026-03-02"
+
+
+async def test_an_undated_text_does_not_count_for_the_day_of_its_upload() -> None:
+    assert await search("1 January", memory("dated", "Gym"), memory("undated", "Tea", undated=True)) == ["dated"]
+
+
+async def test_a_title_is_searched_unless_that_would_let_a_guest_probe_it() -> None:
+    note = memory("note", "Call on Monday", source_file="Health/Biopsy_results.md")
+    mail = memory("mail", "See you", thread="Biopsy")
+    shared = memory("shared", "Thanks", thread="Biopsy", project="trip")
+    assert set(await search("biopsy", note, mail, shared)) == {"note", "mail"}
+
+
+@pytest.mark.parametrize(("hidden", "expected"), [("", {"his", "mine"}), ("his", set())])
+async def test_a_chat_is_found_by_its_partner_unless_their_messages_are_hidden(hidden: str, expected: set[str]) -> None:
+    his = memory("his", "Hello", domain="message", speaker="Sam Ortiz")
+    mine = memory("mine", "Miss you", domain="message", sender="mel", created_at="2026-02-01")
+    assert set(await search("Who is Sam to me?", his, mine, hidden=hidden)) == expected
+
+
+def test_a_full_name_does_not_stand_for_the_whole_family() -> None:
+    assert find_people("Did Mel Hart see Sam Ortiz?", ["Mel Hart"], ["Sam Ortiz", "Eva Ortiz", "Bo Hart"]) == {
+        "sam ortiz"
+    }
+
+
+@pytest.mark.parametrize(("words", "years"), [("in June", [2026, 2025]), ("in May", [2026]), ("this week", [2026])])
+def test_only_the_current_month_may_mean_last_years_too(words: str, years: list[int]) -> None:
+    assert [period.first.year for period in find_periods(words, NOW.date())] == years
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,108 @@
+"""When each memory is from, what it is called and whom it is with, whether it is a note, a message or a calendar.
+
+All of it is read from what is stored with a memory, so nothing has to be embedded again.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from datetime import date, datetime, time, tzinfo
+
+from memory.retrieval.query import has_name
+from parley.records import Memory
+from parley.text.temporal.date_forms import DateRange
+
+type _Conversation = tuple[str, str]
+"""A file's name and a thread in it."""
+
+_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
+
+
+class Catalogue:
+    """An index of memories by time and by conversation."""
+
+    def __init__(self) -> None:
+        self._written_at: dict[str, float] = {}  # timestamps
+        self._appointments: dict[str, list[DateRange]] = {}
+        self._conversations: dict[_Conversation, set[str]] = {}
+        self._by_speaker: dict[str, dict[str, Memory]] = {}
+
+    @property
+    def speakers(self) -> list[str]:
+        """The names of the other people who have written any of the memories."""
+        return [name for name, memories in self._by_speaker.items() if memories]
+
+    def add(self, memory: Memory) -> None:
+        """Index a memory. A calendar counts for the days that it lists, and an undated text for none."""
+        data = memory.metadata
+        if data.get("calendar"):
+            self._appointments[memory.id] = list(_read_appointments(memory.text))
+        elif not data.get("undated") and data.get("source") != "profile":
+            self._written_at[memory.id] = datetime.fromisoformat(data["created_at"]).timestamp()
+
+        if data.get("domain") == "message":
+            self._conversations.setdefault(_find_conversation(memory), set()).add(memory.id)
+        if speaker := data.get("speaker"):
+            self._by_speaker.setdefault(speaker, {})[memory.id] = memory
+
+    def remove(self, memory: Memory) -> None:
+        """Take out a memory that was added."""
+        self._written_at.pop(memory.id, None)
+        self._appointments.pop(memory.id, None)
+        self._conversations.get(_find_conversation(memory), set()).discard(memory.id)
+        self._by_speaker.get(memory.metadata.get("speaker", ""), {}).pop(memory.id, None)
+
+    def find_day(self, id: str, zone: tzinfo | None) -> date | None:
+        """Return the day on which a memory was written, or None for a calendar or an undated text."""
+        return datetime.fromtimestamp(self._written_at[id], zone).date() if id in self._written_at else None
+
+    def find_during(self, period: DateRange, zone: tzinfo | None) -> set[str]:
+        """Return the IDs of the memories that were written in a period, or that list an appointment in it."""
+        start = datetime.combine(period.first, time.min, zone).timestamp()
+        end = datetime.combine(period.last, time.max, zone).timestamp()
+        found = {id for id, at in self._written_at.items() if start <= at <= end}
+
+        for id, appointments in self._appointments.items():
+            if any(first <= period.last and period.first <= last for first, last in appointments):
+                found.add(id)
+        return found
+
+    def find_with(self, name: str, allowed: Callable[[Memory], bool]) -> set[str]:
+        """Return the IDs of what a person wrote, and of the other messages in their conversations.
+
+        Args:
+            allowed: The access filter. A hidden message does not reveal that its writer took part.
+        """
+        written: list[Memory] = []
+        for speaker, memories in self._by_speaker.items():
+            if has_name(speaker, name):
+                written += filter(allowed, memories.values())
+
+        found = {memory.id for memory in written}
+        for conversation in set(map(_find_conversation, written)):
+            found.update(self._conversations.get(conversation, ()))
+        return found
+
+
+def read_title(memory: Memory) -> str:
+    """Return the title of a memory's conversation, or else its file's name, with any folders.
+
+    What a project's members may search goes by its file's name, because they never see a conversation's title.
+    """
+    file, thread = _find_conversation(memory)
+    if thread and not memory.metadata.get("project"):
+        return thread
+    name = file.rsplit(".", 1)[0]
+    return name.replace("_", " ")
+
+
+def _find_conversation(memory: Memory) -> _Conversation:
+    return memory.metadata.get("source_file") or "", memory.metadata.get("thread") or ""
+
+
+def _read_appointments(agenda: str) -> Iterator[DateRange]:
+    """Yield the days of each appointment in a calendar's text, which the import writes as a line with ISO dates."""
+    for line in agenda.splitlines():
+        if days := _ISO_DAY.findall(line):
+            with suppress(ValueError):  # a booking number that only looks like a date
+                yield DateRange(date.fromisoformat(min(days)), date.fromisoformat(max(days)))
