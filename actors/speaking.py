@@ -84,7 +84,7 @@ class Speaker:
 
     Attributes:
         model: None in offline mode.
-        log_sources: Gets the IDs of entries and posts before anything is written from them.
+        log_sources: Gets the IDs of the entries and posts that words cite, before those leave the twin.
     """
 
     policy: DisclosurePolicy
@@ -109,7 +109,7 @@ class Speaker:
 
         sources = await self._select_sources(searches)
         opening = opening.replace(note=await self._select_note(searches))
-        await self.log_sources([source.id for source in (*sources, *opening.note)])
+        await self.log_sources([source.id for source in opening.note])
         if not sources:
             return opening
 
@@ -117,7 +117,7 @@ class Speaker:
             speech = await WRITE_POSITION.run(self.model, POSITION_PROMPT, self._describe_question(), sources)
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
-        return opening.replace(position=self._convert_speech("position", speech, sources))
+        return opening.replace(position=await self._convert_speech("position", speech, sources))
 
     async def write_reply(self) -> Message | None:
         """Reply to the others' messages in the room or, offline, propose the person's likes for its open issues.
@@ -137,7 +137,6 @@ class Speaker:
         sources = await self._select_sources([*searches, *join_searches(raised)])
         if not (sources and raised):
             return None
-        await self.log_sources([source.id for source in sources])
 
         data = self._build_prompt_data(debate=self.proposal.list_heard())
         try:
@@ -145,7 +144,7 @@ class Speaker:
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
-        return self._convert_speech("reply", speech, sources)
+        return await self._convert_speech("reply", speech, sources)
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
         """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
@@ -166,11 +165,18 @@ class Speaker:
         """Whether the twin may speak without its person's approval. It never may in a secret vote."""
         return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
 
-    def _convert_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> Message | None:
-        """Build the message that the LLM wrote from the sources that it `read`, or return None for an empty text."""
+    async def _convert_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> Message | None:
+        """Build the message that the LLM wrote from the sources that it `read`, and log those that it cites.
+
+        Return None for an empty text.
+        """
         message = self._build_message(kind, speech.text, [source.id for source in read])
+        if message is None:
+            return None
+
         used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
-        return message.replace(used=used) if message else None
+        await self.log_sources(used)
+        return message.replace(used=used)
 
     def _build_message(
         self,

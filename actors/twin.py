@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Self
@@ -48,6 +48,10 @@ from parley.rooms.recommendations import (
 from parley.schedule import Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
+
+
+class _JustRestricted(VoteError):
+    """The person restricted an entry or a post while their twin was writing from it."""
 
 
 class Twin:
@@ -263,16 +267,23 @@ class Twin:
             project=project,
             room=line,
             audience=(asker,) if asker else (),
-            named=tuple(sorted({*read, *(source.id for source in said)})),
+            named=tuple(sorted({source.id for source in said})),
             question=question,
             program=program,
             said=tuple(new),
             answer=answer,
+            read=tuple(read),
         )
         await self._log_disclosure(record)
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
+        with suppress(_JustRestricted):
+            return await self._write_opening(proposal)
+        return await self._write_opening(proposal)
+
+    async def _write_opening(self, proposal: RoomQuestion) -> Opening:
+        """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         async with self._enter_room(proposal) as policy:
             await self._load_posts(policy, proposal)
@@ -352,7 +363,7 @@ class Twin:
             await self.memory.refresh()
             with bind_scope(room=proposal.room):
                 yield await self.editor.load_policy(proposal.project, proposal)
-        except LlmError:
+        except (LlmError, VoteError):
             raise
         except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error
@@ -398,7 +409,7 @@ class Twin:
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
     def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
-        """Build the writer of the twin's messages in a room. It journals its sources before it uses them."""
+        """Build the writer of the twin's messages in a room. It journals what they cite before it returns them."""
         log_sources = partial(self._log_sources, policy, proposal)
         return Speaker(policy, proposal, self.memory.selector, self._dependencies.model, log_sources)
 
@@ -423,7 +434,7 @@ class Twin:
         await self.memory.catch_up()
         await self.memory.withdraw_restricted()
         if not self._fold.state.told.covers(record):
-            raise VoteError("what it may say has just changed", retryable=True)
+            raise _JustRestricted("what it may say has just changed", retryable=True)
 
     def _build_disclosure(self, proposal: RoomQuestion) -> DisclosureRecord:
         """Start a disclosure record for a room. Its audience is the other participants and whoever opened it."""

@@ -58,6 +58,11 @@ class Contribution[Content]:
             return isinstance(self.content, Message) and bool(self.content.sources)
         return bool(self.content)
 
+    def list_ids(self, *, is_erasure: bool) -> list[str]:
+        """Return the `ids` and, for an erasure, those of all else that the writer of a message read."""
+        read = self.content.sources if is_erasure and isinstance(self.content, Message) else ()
+        return [*self.ids, *read]
+
     def stands_in(self, input_version: int, end: int) -> bool:
         """Return whether these words had arrived for a round, and were not hidden when it began.
 
@@ -167,7 +172,7 @@ class Debate:
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
         versions = [written.content for written in (*self.messages, *self.unsent) if message in written.ids]
-        return {id for version in versions for id in version.used or version.sources}
+        return {id for version in versions for id in version.cited}
 
     def prepare_ballot(self, person: str, proposal: RoomQuestion) -> RoomQuestion:
         """Return the question for a twin's ballot, with the messages that it reads and the entries that it has cited.
@@ -372,7 +377,7 @@ class Debate:
                 earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
 
         is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
-        ids = [message.id, *message.sources]
+        ids = [message.id, *message.cited]
         self._add(to, Contribution(message, version, message.person, ids, not message.by_twin, is_derived))
 
     def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
@@ -434,7 +439,7 @@ def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitte
         return contribution.is_generated
     if contribution.person != cause.person:
         return False
-    is_listed = not {cause.message, *cause.sources}.isdisjoint(contribution.ids)
+    is_listed = not {cause.message, *cause.sources}.isdisjoint(contribution.list_ids(is_erasure=cause.is_erasure))
     return is_listed or (cause.by_twin and contribution.is_generated)
 
 

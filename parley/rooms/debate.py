@@ -54,6 +54,11 @@ class Message(Value):
     used: tuple[str, ...] = ()
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
+    @property
+    def cited(self) -> tuple[str, ...]:
+        """The IDs of the entries and posts that it rests on. In 0.3.0, that was all that its writer read."""
+        return self.used or self.sources
+
 
 class Withdrawal(Value):
     """A person's words are taken out of a room.
@@ -61,7 +66,8 @@ class Withdrawal(Value):
     Attributes:
         person: None if the project's context was erased. Then all goes that twins and the mediator have written.
         message: The ID of one of their messages.
-        sources: The IDs of entries or posts. Whatever was written from one of them goes.
+        sources: The IDs of entries or posts. Whatever cites one of them goes.
+        is_erasure: So does a message whose writer only read one of them.
         by_twin: All goes that their twin has written.
         by_organiser: The organiser hid the message. Otherwise its person took it back.
     """
@@ -70,6 +76,7 @@ class Withdrawal(Value):
     person: str | None
     message: str | None = None
     sources: tuple[str, ...] = ()
+    is_erasure: bool = False
     by_twin: bool = False
     by_organiser: bool = False
 
@@ -172,14 +179,15 @@ class DisclosureRecord(Value):
 
     Attributes:
         audience: The other participants, and the person who opened the room.
-        named: The IDs of the entries and posts that were read to write words for others.
+        named: The IDs of the entries and posts that its words for others cite.
         noted: Those of them that only went into the confidential note.
         is_unsent: The others went into a position that was not posted.
         checked: The IDs of the limits that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
         program: The planner ID of an asker that is no person.
         said: The wordings that the asker got for the first time that day. Each is erased with its entry or post.
-        answer: What the twin answered to an inquiry. It is erased with the asker, and with any of `named`.
+        answer: What the twin answered to an inquiry. It is erased with the asker, and with any of `named` or `read`.
+        read: The IDs of all entries and posts in that answer's prompt. The asker did not get them.
     """
 
     project: str
@@ -193,6 +201,7 @@ class DisclosureRecord(Value):
     program: str = ""
     said: tuple[Source, ...] = ()
     answer: str = ""
+    read: tuple[str, ...] = ()
 
     @property
     def reaches(self) -> dict[str, Reach]:

@@ -56,7 +56,7 @@ class LoggedDisclosure(Schema):
     audience: list[PersonId] = Field(description="Who could read it, beside the project's planners.")
     audience_names: list[str]
     words: DisclosedWords
-    named: list[str] = Field(description="The entries that were read to write a position, note, reply or brief.")
+    named: list[str] = Field(description="The entries that a position, note, reply, brief or answer cites.")
     checked: list[str] = Field(description="The limits that options were checked against, without being named.")
 
 

@@ -240,7 +240,7 @@ class JournalErasure:
             else:
                 running = await rewrite.fetch_ids("running_rooms", person=person, projects=[])
                 for room in {*running, *await rewrite.fetch_ids("rooms_citing", ids=list(erased))}:
-                    await erase_sources(rewrite, room, person, erased)
+                    await erase_sources(rewrite, room, person, erased, is_erasure=not self._forgotten_ids)
         if self._person and self._list_touched("room/"):
             self.remains += [_KEPT_OF_PERSON if is_gone else _KEPT_IN_ROOMS, _DELIVERED]
 

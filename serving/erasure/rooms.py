@@ -14,14 +14,19 @@ from serving.erasure.payloads import collect_strings, dump_event, get_event_id, 
 from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
 
 
-async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str]) -> None:
-    """Erase what a person's twin gave the room `stream` from the events with these IDs."""
+async def erase_sources(
+    rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str], *, is_erasure: bool
+) -> None:
+    """Erase what a person's twin gave the room `stream` from the events with these IDs.
+
+    With `is_erasure`, a message goes if its prompt held one. Otherwise they are only forgotten, and it must cite one.
+    """
     room = await _load_room(rewrite, stream)
     history = RoomHistory(room)
     if not history.is_settled:  # The twin's answer may be on its way.
         await rewrite.fence([stream])
 
-    used = _collect_ids(history, person)
+    used = _collect_ids(history, person, is_erasure=is_erasure)
     for cast in select_events(room, BallotCast):
         if cast.ballot.person == person:
             used.update(cast.ballot.sum_limits, collect_strings(dump_event(cast)))
@@ -30,7 +35,7 @@ async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erase
     if sources:
         for stored in room:
             await rewrite.replace(stored, remove_limits(stored.event, person, sources))
-        await _withdraw(rewrite, stream, Withdrawal(person=person, sources=tuple(sources)))
+        await _withdraw(rewrite, stream, Withdrawal(person=person, sources=tuple(sources), is_erasure=is_erasure))
 
 
 async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -> None:
@@ -93,10 +98,10 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
     await erase_answers(rewrite, [str(stored.id) for stored in room])
 
 
-def _collect_ids(history: RoomHistory, person: str) -> set[str]:
-    """Return the IDs of a person's messages and notes, and of all that their twin wrote from."""
+def _collect_ids(history: RoomHistory, person: str, *, is_erasure: bool = False) -> set[str]:
+    """Return the IDs of a person's messages and notes, and of all that their twin cited or, if `is_erasure`, read."""
     own = [contribution for contribution in history.debate.contributions if contribution.person == person]
-    return {id for contribution in own for id in contribution.ids}
+    return {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
 
 
 async def _load_room(rewrite: JournalRewrite, stream: str) -> list[StoredEvent]:

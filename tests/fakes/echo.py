@@ -15,6 +15,7 @@ from parley.ports import ChatMessage
 from parley.records import Value
 from tests.fakes.judgements import judge_all
 
+UNCITED = "trombones"  # No speech cites an entry with this word.
 PROSE = "echoing"
 """Is in all that it writes."""
 QUIET = "zqxquiet"
@@ -53,7 +54,8 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
     text = " ".join([PROSE, *markers])
     match schema:
         case "Speech":
-            return {"text": text, "used": [1]}
+            entries = _read_data(prompt)["entries"]
+            return {"text": text, "used": [number for number, line in entries.items() if UNCITED not in line]}
         case "EntryShortlist":
             return {"bearing": list(_read_data(prompt)["entries"])}
         case "MediatorText":

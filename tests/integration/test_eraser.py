@@ -15,15 +15,18 @@ from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.events.chat import MessageSent
+from parley.events.room import RoomOpened, Submitted
 from parley.events.twin import Explained, Retracted
 from parley.identity import new_transaction, person_group, project_group, twin_address
 from parley.journal import NewEvent
 from parley.ports import FactGraph
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
+from parley.rooms.debate import Message
 from serving.erasure.eraser import Eraser
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
@@ -369,3 +372,40 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
     assert before <= {memory.id for memory in await harness.memory_store.list_memories("wanda")}
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     assert "Forget what" not in str(await harness.adapters.journal.read(twin_address("wanda")))
+
+
+async def open_room(harness: TwinHarness, uid: str, *said: Message, **question: object) -> str:
+    """Store a room of one person, named like them and their project, and return its address."""
+    request = RoomRequest(project=await harness.project(uid, uid), question="Tea or coffee?", participants=[uid])
+    config = build_room_config(request, RoomEnvironment(room=uid, names={uid: uid}, asked_at=NOW, model="any"))
+    opened = RoomOpened(config=config.replace(proposal=config.proposal.replace(**question)))
+
+    stream = f"room/{uid}"
+    for number, event in enumerate([opened, *(Submitted(submission=message) for message in said)]):
+        new = NewEvent(stream=stream, key=str(number), occurred_at=NOW, event=event)
+        await harness.adapters.journal.append([new], "t")
+    return stream
+
+
+@pytest.mark.parametrize(("how", "left"), [("forget", ["reading"]), ("erase", [])])
+async def test_forgetting_goes_by_citations_and_erasure_by_prompts(
+    harness: TwinHarness, how: str, left: list[str]
+) -> None:
+    await create_person(harness, uid := f"cites-{how}", "I love olives.")
+    [entry] = (await harness.twins[uid].memory.profile()).current
+    used = {"citing": [entry.id], "reading": ["other"], "of 0.3.0": []}
+    said = [Message(id=text, person=uid, text=text, sources=[entry.id, "other"], used=used[text]) for text in used]
+    stream = await open_room(harness, uid, *said)
+
+    eraser = make_eraser(harness, rewrite_after_s=3600)
+    if how == "erase":
+        await eraser.erase(ErasureTarget(what="memory", of=uid, name=entry.id))
+    else:
+        for number, text in enumerate(["Forget what I said about olives.", "Thanks."]):
+            await harness.say(uid, text, "s", str(number))
+            await harness.twins[uid].reply("s", str(number))
+        await eraser.catch_up()
+    await harness.activate(uid)
+
+    stored = str(await harness.adapters.journal.read(stream))
+    assert [text for text in used if f"text={text!r}" in stored] == left

@@ -10,7 +10,7 @@ from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
 from actors.speaking import MAX_NOTE_ENTRIES, Speaker
 from parley.attributes import RoomRules
-from parley.errors import LlmUnavailable, VoteError
+from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed
 from parley.journal import NewEvent, select_events
 from parley.profile.entries import ProfileEntry
@@ -154,28 +154,25 @@ async def make_world(model: ScriptedModel) -> TwinWorld:
     return world
 
 
-async def test_sources_are_journalled_before_the_call() -> None:
-    def crash(_: Any) -> object:
-        raise OSError
-
-    world = await make_world(ScriptedModel(crash))
+async def test_the_sources_of_a_position_and_a_note_are_journalled() -> None:
+    world = await make_world(make_writer())
     twin = await world.twin("ana")
-    with pytest.raises(OSError):
-        await twin.write_position(DINNER)
-    [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
-    assert set(logged.record.named) == {entry.id for entry in (await twin.memory.profile()).current}
+    await twin.write_position(DINNER)
+    logged = select_events(await world.journal.read("twin/ana"), Disclosed)
+    assert {id for event in logged for id in event.record.named} == (await twin.memory.profile()).by_id.keys()
 
 
 async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
-    world = await make_world(model := make_writer())
+    world = await make_world(make_writer())
     twin = await world.twin("ana")
+    [sushi] = (entry.id for entry in (await twin.memory.profile()).current if entry.audience == "group")
     append = world.journal.append_batched
 
     async def restrict_first(new: NewEvent, fence: Fence) -> None:
-        await twin.editor.correct((await twin.memory.profile()).current[0].id, "self", "restriction")
+        await twin.editor.correct(sushi, "self", "restriction")
         await append(new, fence)
 
     monkeypatch.setattr(world.journal, "append_batched", restrict_first)
-    with pytest.raises(VoteError):
-        await twin.write_position(DINNER)
-    assert not model.prompts
+    opening = await twin.write_position(DINNER)
+    assert opening.position is None
+    assert [source.text for source in opening.note] == ["No peanuts."]

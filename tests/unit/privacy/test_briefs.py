@@ -135,7 +135,8 @@ async def test_an_answer_rests_on_its_citations_and_is_logged(
     [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)
     assert (event.record.question, event.record.audience) == ("Shall we sing?", ("ben",))
     assert event.record.answer == answer.text
-    assert set(event.record.named) == {await band.find_entry("ana", words) for words in logged}
+    assert event.record.named == tuple(source.id for source in answer.citations)
+    assert set(event.record.read) == {await band.find_entry("ana", words) for words in logged}
 
 
 async def test_each_wording_is_logged_once_for_each_asker(band: Group, monkeypatch: pytest.MonkeyPatch) -> None:

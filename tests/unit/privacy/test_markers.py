@@ -27,7 +27,7 @@ from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassR
 from serving.api.room_view import RoomView
 from serving.api.submissions.ballots import build_ballot_paper
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from tests.fakes.echo import EchoModel, find_markers
+from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.posts import post, withdraw
 
@@ -179,6 +179,28 @@ async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
         own = (await table.read(room, "ana")).you.debate
         assert ("zqxsaid" in own.note, "zqxsaid" in str(own.position)) == (audience == "mediator", audience == "group")
         assert await table.find_shown() == (set() if audience == "self" else {"zqxsaid"})
+
+
+async def debate_without_citing_jazz() -> Table:
+    table = await Table.seat("speak_for_me", f"I love jazz with {UNCITED}.")
+    await table.debate()
+    return table
+
+
+@pytest.mark.parametrize("how", ["self", "mediator", "do_not_use", "forget"])
+async def test_taking_back_an_entry_that_was_only_read_is_no_event_in_a_room(how: str) -> None:
+    table = await debate_without_citing_jazz()
+    before = await table.list_events()
+    await table.take_back(how, "jazz")
+    assert await table.list_events() == before
+
+
+@pytest.mark.parametrize(("is_erasure", "shown"), [(False, {"zqxsaid"}), (True, set())])
+async def test_only_an_erasure_hides_what_does_not_cite_its_entry(is_erasure: bool, shown: set[str]) -> None:
+    table = await debate_without_citing_jazz()
+    jazz = await table.find_entry("ana", "jazz")
+    await table.submit(table.room, Withdrawal(person="ana", sources=[jazz], is_erasure=is_erasure), reopen=False)
+    assert await table.find_shown() == shown
 
 
 async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wakes() -> None:
