@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import NamedTuple, Self
 
 from pydantic import Field
@@ -15,7 +16,7 @@ from pydantic import Field
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
-from actors.relevance import SHORTLIST
+from actors.relevance import SHORTLIST, ask_with_fitting
 from actors.selection import EntrySelector
 from parley.errors import LlmError
 from parley.iterables import take_fitting
@@ -176,11 +177,15 @@ class Briefer:
 
         Return the answer, and all sources that may have shaped it. Raises LlmError too.
         """
-        profile = self.policy.profile
         sayable = self.policy.list_sayable()
         written = await self.selector.write_searches(question) if sayable else ()
-        entries = sort_by_date(await self.selector.select(sayable, [question, *written]))
+        selected = await self.selector.select(sayable, [question, *written])
+        return await ask_with_fitting(partial(self._answer_from, question), selected)
 
+    async def _answer_from(self, question: str, selected: Sequence[ProfileEntry]) -> tuple[TwinAnswer, list[Source]]:
+        """Answer an inquiry from these entries and the person's posts."""
+        profile = self.policy.profile
+        entries = sort_by_date(selected)
         posts = take_fitting(self._list_posts(entries), lambda post: len(post.text), _MAX_POST_CHARS)
         read = [*(Source(id=entry.id, text=entry.wording) for entry in entries), *posts]
         if self.model:
@@ -202,7 +207,7 @@ class Briefer:
         """Return entries with the most relevant first. If they are too many, the LLM keeps those on the topic."""
         if self.model and len(entries) > MAX_WANTS:
             with suppress(LlmError):
-                return await SHORTLIST.run(self.model, {"question": topic}, entries)
+                return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
 
         by_source = {Source(id=entry.id, text=entry.wording): entry for entry in sort_by_date(entries)}
         return [by_source[source] for source in await self._sort_by_words(list(by_source), searches)]

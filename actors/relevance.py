@@ -1,14 +1,29 @@
 """What an LLM adds to `actors.selection`: searches beforehand, and a shortlist afterwards."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 
 from actors.prompts import SEARCHES_PROMPT, SHORTLIST_PROMPT
+from parley.errors import LlmTooLarge
 from parley.llm.answers import ask, ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date
 from parley.records import Value
+
+_MIN_ENTRIES = 20
+
+
+async def ask_with_fitting[Answer](
+    ask_about: Callable[[Sequence[ProfileEntry]], Awaitable[Answer]], selected: Sequence[ProfileEntry]
+) -> Answer:
+    """Ask about the selected entries, and about their better half for as long as the model's context is too small."""
+    try:
+        return await ask_about(selected)
+    except LlmTooLarge:
+        if len(selected) <= _MIN_ENTRIES:
+            raise
+    return await ask_with_fitting(ask_about, selected[: len(selected) // 2])
 
 
 class WrittenSearches(Value):

@@ -8,13 +8,13 @@ import logging
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
-from actors.relevance import SHORTLIST
+from actors.relevance import SHORTLIST, ask_with_fitting
 from actors.selection import EntrySelector, join_searches, select_entries
 from parley.errors import LlmError
 from parley.issues import Issue
@@ -107,17 +107,15 @@ class Speaker:
         if self.model is None:
             return await self._compile_position(opening.replace(note=await self._select_note(searches)))
 
-        sources = await self._select_sources(searches)
         opening = opening.replace(note=await self._select_note(searches))
         await self.log_sources([source.id for source in opening.note])
-        if not sources:
-            return opening
 
+        write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, self._describe_question())
+        selected = await self.selector.select(self._entries, searches)
         try:
-            speech = await WRITE_POSITION.run(self.model, POSITION_PROMPT, self._describe_question(), sources)
+            return opening.replace(position=await ask_with_fitting(partial(self._speak, "position", write), selected))
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
-        return opening.replace(position=await self._convert_speech("position", speech, sources))
 
     async def write_reply(self) -> Message | None:
         """Reply to the others' messages in the room or, offline, propose the person's likes for its open issues.
@@ -133,18 +131,18 @@ class Speaker:
 
         person = self.policy.profile.person
         raised = [message.text for message in self.proposal.messages if message.person != person]
-        searches = await self.selector.list_searches(self.proposal)
-        sources = await self._select_sources([*searches, *join_searches(raised)])
-        if not (sources and raised):
+        if not raised:
             return None
+        searches = await self.selector.list_searches(self.proposal)
+        selected = await self.selector.select(self._entries, [*searches, *join_searches(raised)])
 
         data = self._build_prompt_data(debate=self.proposal.list_heard())
+        write = partial(WRITE_REPLY.run, self.model, REPLY_PROMPT, data)
         try:
-            speech = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, sources)
+            return await ask_with_fitting(partial(self._speak, "reply", write), selected)
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
-        return await self._convert_speech("reply", speech, sources)
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
         """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
@@ -165,11 +163,21 @@ class Speaker:
         """Whether the twin may speak without its person's approval. It never may in a secret vote."""
         return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
 
-    async def _convert_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> Message | None:
-        """Build the message that the LLM wrote from the sources that it `read`, and log those that it cites.
+    async def _speak(
+        self,
+        kind: MessageKind,
+        write: Callable[[Sequence[Source]], Awaitable[Speech]],
+        selected: Sequence[ProfileEntry],
+    ) -> Message | None:
+        """Have the LLM `write` a message from entries and posts, and log those that it cites.
 
-        Return None for an empty text.
+        Return None if there is nothing to say.
         """
+        read = self._list_sources(selected)
+        if not read:
+            return None
+
+        speech = await write(read)
         message = self._build_message(kind, speech.text, [source.id for source in read])
         if message is None:
             return None
@@ -205,9 +213,8 @@ class Speaker:
         """The labels of all that the room's issues offer to choose from."""
         return [subject.original.label for issue in self.proposal.issues for subject in issue.list_subjects()]
 
-    async def _select_sources(self, searches: Sequence[str]) -> list[Source]:
-        """Choose what to speak from: entries as dated lines, oldest first, and then posts."""
-        selected = await self.selector.select(self._entries, searches)
+    def _list_sources(self, selected: Sequence[ProfileEntry]) -> list[Source]:
+        """List what to speak from: entries as dated lines, oldest first, and then posts."""
         timezone = self.policy.profile.timezone
         lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
         return lines + _fit(self.policy.posts, _MAX_POST_CHARS)
@@ -241,7 +248,7 @@ class Speaker:
         """
         if self.model:
             with suppress(LlmError):
-                bearing = await SHORTLIST.run(self.model, self._describe_question(), entries)
+                bearing = await ask_with_fitting(partial(SHORTLIST.run, self.model, self._describe_question()), entries)
                 return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
 
         unreleased = list(filter(self._is_unreleased_wish, entries))

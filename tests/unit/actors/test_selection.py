@@ -1,5 +1,6 @@
 """One selection of entries for every prompt. The models are scripts."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -10,13 +11,14 @@ from actors.matching.job import build_matcher
 from actors.selection import select_entries
 from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
-from parley.errors import RetrievalError
+from parley.errors import LlmTooLarge, RetrievalError
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import estimate_tokens
 from parley.profile.scope import Scope
+from parley.rooms.debate import Message
 from scenarios.simulation.room import build_profile_event
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -42,6 +44,8 @@ FILLERS = [say(f"route {number} by the lake", wording=f"Route {number}: {'so nic
 def answer(data: dict[str, Any]) -> object:
     if "evidence" in data:
         return {"judgements": [{"options": [1, 2], "basis": "unknown", "rating": 2.5}]}
+    if "statements" in data:
+        return {"cites": [1], "answer": data["statements"]["1"]}
     if "entries" not in data:
         return {"searches": OUTING.searches}
     numbers = [int(number) for number, line in data["entries"].items() if "ferries" in line]
@@ -49,8 +53,8 @@ def answer(data: dict[str, Any]) -> object:
 
 
 class Ana:
-    def __init__(self) -> None:
-        self.model = ScriptedModel(answer)
+    def __init__(self, script: Callable[[Any], object] = answer) -> None:
+        self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"}, self.model)
         matcher = build_matcher(self.model)
         self.world.dependencies = replace(self.world.dependencies, matcher=matcher, default_mode="speak_for_me")
@@ -155,3 +159,17 @@ async def test_a_long_brief_keeps_what_bears_on_the_topic(ana: Ana) -> None:
     brief = await (await ana.wake(FERRIES, VIOLIN)).brief(PROJECT, "Which route?")
     assert [want.id for want in brief.wants] == [ana.ids[FERRIES.id]]
     assert brief.left_out == len(FILLERS) + 1
+
+
+async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
+    def answer_if_short(data: dict[str, Any]) -> object:
+        if len(str(data)) > 10_000:
+            raise LlmTooLarge("too long")
+        return answer(data)
+
+    twin = await Ana(answer_if_short).wake(FERRIES)
+    debated = OUTING.replace(messages=[Message(id="m", person="ben", text="By sea!")])
+    assert (await twin.write_position(OUTING)).position.text == "No ferries."
+    assert (await twin.write_reply(debated)).text == "No ferries."
+    assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
+    assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
