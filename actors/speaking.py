@@ -38,7 +38,7 @@ from parley.text.words import collect_stems, measure_overlap
 log = logging.getLogger(__name__)
 
 MAX_NOTE_ENTRIES = 15
-"""The most hard limits in a note, and the most wishes beside them."""
+"""The most hard limits in a note, and the most wishes beside them. Allergies and access needs are not counted."""
 
 _PLAN_QUOTE_TOKENS = 1_000  # One prompt reads the quotes of all members.
 _MAX_POST_CHARS = 8_000  # of a prompt
@@ -232,9 +232,10 @@ class Speaker:
         if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
             entries = await self._keep_bearing(await self.selector.select(entries, searches))
 
-        limits = [_word_entry(entry) for entry in entries if entry.value.is_hard]
+        vital = [_word_entry(entry) for entry in entries if entry.value.is_hard and entry.is_vital]
+        limits = [_word_entry(entry) for entry in entries if entry.value.is_hard and not entry.is_vital]
         wishes = [_word_entry(entry) for entry in entries if not entry.value.is_hard]
-        return limits[:MAX_NOTE_ENTRIES] + wishes[:MAX_NOTE_ENTRIES]
+        return vital + limits[:MAX_NOTE_ENTRIES] + wishes[:MAX_NOTE_ENTRIES]
 
     def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
         """Return whether an entry is no hard limit, and would be for the group if its source were released."""

@@ -16,6 +16,7 @@ from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
+from parley.profile.food import Allergy
 from parley.profile.lines import estimate_tokens
 from parley.profile.scope import Scope
 from parley.rooms.debate import Message
@@ -173,3 +174,10 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
     assert (await twin.write_reply(debated)).text == "No ferries."
     assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
     assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
+
+
+async def test_many_allergies_push_no_limit_out_of_a_note(ana: Ana) -> None:
+    values = [TextLimit(text="No ferries"), *(Allergy(allergen=f"herb{n}") for n in range(MAX_NOTE_ENTRIES + 1))]
+    twin = await ana.wake(*(make_entry(value).replace(id=value.key, origin="form") for value in values))
+    opening = await twin.write_position(OUTING.replace(question="Which route to dinner?"))
+    assert len(opening.note) == len(values)
