@@ -260,7 +260,7 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
     """Convert a retrieved text to an item of the prompt, with its author, its date and what no longer holds of it."""
     evidence = passage.evidence
     speaker = name_or_default(evidence.speaker or "", "unnamed")
-    successors = [request.profile.find_latest(entry) for entry in passage.superseded if entry.ended_by]
+    successors = [request.profile.find_latest(entry) for entry in passage.superseded]
     authors = {
         "own": "you",
         "record": "nobody: a record",

@@ -16,7 +16,7 @@ from graph.ontology import Relation
 from parley.events.chat import ChatTurn
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
-from parley.profile.claims import list_outdated
+from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.records import Evidence
@@ -83,7 +83,7 @@ class _View:
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [text for text in texts if text.id.partition(":")[0] not in excluded]
 
-        outdated = [entry for entry in list_outdated(self.profile) if not entry.is_ending]
+        outdated = list_untrue(self.profile)
         narrow = [entry for entry in self.profile.current if entry.is_narrow]
         private = [entry for entry in self.profile.entries if entry.private]
         return [

@@ -60,7 +60,7 @@ def present_evidence(request: MatchRequest, options: Sequence[MatchOption], shar
     """
     profile = request.profile
     selected = request.selected or SelectedEvidence(entries=profile.current, choices=tuple(profile.precedents))
-    soft = [entry for entry in selected.entries if not entry.value.is_hard]
+    soft = [entry for entry in selected.entries if entry.superseded_at or not entry.value.is_hard]
     soft = soft[: ceil(share * len(soft))]
     detailed = [*profile.limits, *soft[:MAX_DETAILED]]
 
@@ -149,7 +149,7 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
     """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
-    kind = "constraint" if entry.value.is_hard else "entry"
+    kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
     fields: dict[str, object] = {kind: write_line(entry, request.profile), **details}
     if request.check and entry.audience != "group":
         fields["private"] = True

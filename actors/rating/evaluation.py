@@ -263,13 +263,13 @@ class Evaluator:
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
-    """List the entries that a ballot needs although they are not current. None is a hard limit.
+    """List the entries that a ballot needs although they are not current.
 
     One that was `cited` may since have been repeated, and one that `updates` a passage may only end a view.
     """
     repeated = [entry for entry in list_standing(profile) if entry.superseded_at and entry.id in cited]
     endings = [entry for id in updates if (entry := profile.by_id.get(id)) and entry.is_ending]
-    return [entry for entry in (*repeated, *endings) if not entry.value.is_hard]
+    return repeated + endings
 
 
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:

@@ -14,7 +14,7 @@ from actors.profile.sentence_types import keep_statements
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
 from parley.iterables import interleave
-from parley.profile.claims import list_outdated
+from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import Passage
 from parley.profile.tastes import Preference
@@ -117,7 +117,7 @@ class _VisibleText:
         self._use = use
         self._excluded = fold.state.forgotten | fold.state.hidden_posts
 
-        outdated = [entry for entry in list_outdated(profile) if not entry.is_ending]
+        outdated = list_untrue(profile)
         settled = outdated + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
 

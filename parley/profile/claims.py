@@ -54,6 +54,16 @@ def list_outdated(profile: Profile) -> list[ProfileEntry]:
     return [entry for entry in profile.entries if entry.superseded_at and identify_view(entry) not in views]
 
 
+def list_untrue(profile: Profile) -> list[ProfileEntry]:
+    """Return the outdated entries whose words are no longer true. "I have given it up" is, until it is resumed."""
+
+    def is_resumed(ending: ProfileEntry) -> bool:
+        """Whether the last word on its subject claims what it ended."""
+        return identify_claim(profile.find_latest(ending)) == identify_claim(ending.replace(valid_until=None))
+
+    return [entry for entry in list_outdated(profile) if not entry.is_ending or is_resumed(entry)]
+
+
 def list_standing(profile: Profile) -> list[ProfileEntry]:
     """Return the current entries, and earlier statements of the same claims that add to them, oldest first.
 

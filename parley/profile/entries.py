@@ -366,12 +366,22 @@ class Profile(Value):
         return {entry.id: entry for entry in self.entries}
 
     def find_latest(self, entry: ProfileEntry) -> ProfileEntry:
-        """Return the last word on an entry's subject: itself, or the latest entry that repeated or ended it."""
+        """Return the last word on an entry's subject: itself, or the latest entry that repeated or ended it.
+
+        What was given up may have been taken up again.
+        """
         seen = {entry.id}
         while (later := self.by_id.get(entry.ended_by or "")) and later.id not in seen:
             seen.add(later.id)
             entry = later
-        return entry
+
+        resumed = self._current_by_key.get(entry.key) if entry.is_ending else None
+        return resumed if resumed and resumed.stated_at > entry.stated_at else entry
+
+    @cached_property
+    def _current_by_key(self) -> dict[str, ProfileEntry]:
+        """The newest current entry on each subject."""
+        return {entry.key: entry for entry in self.current}
 
     @property
     def has_unread(self) -> bool:

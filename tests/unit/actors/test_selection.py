@@ -16,7 +16,7 @@ from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
-from parley.profile.food import Allergy
+from parley.profile.food import Allergy, Diet
 from parley.profile.lines import estimate_tokens
 from parley.profile.scope import Scope
 from parley.rooms.debate import Message
@@ -181,3 +181,13 @@ async def test_many_allergies_push_no_limit_out_of_a_note(ana: Ana) -> None:
     twin = await ana.wake(*(make_entry(value).replace(id=value.key, origin="form") for value in values))
     opening = await twin.write_position(OUTING.replace(question="Which route to dinner?"))
     assert len(opening.note) == len(values)
+
+
+async def test_a_passage_about_an_ended_limit_comes_with_its_end(ana: Ana) -> None:
+    await ana.world.upload("ana", "diary.md", "I am vegan. The steakhouse on that route appals me.", shared=False)
+    later = ana.world.clock.advance(timedelta(days=1))
+    await ana.state(make_entry(Diet(name="vegan")).replace(stated_at=later, valid_from=later, valid_until=later))
+    await (await ana.world.twin("ana")).cast_ballot(OUTING)
+    assert "steakhouse" in ana.last_prompt
+    assert "(no longer)" in ana.last_prompt
+    assert "constraint" not in ana.last_prompt

@@ -105,6 +105,13 @@ async def test_a_sentence_that_ends_a_view_stays_in_its_passage() -> None:
     assert passage.evidence.quote == text
 
 
+async def test_an_ending_gives_way_to_the_view_that_was_taken_up_again() -> None:
+    ending = state(1, quote="I have given up kayaking.", valid_until=NOW)
+    resumed = state(0.8, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))
+    [passage] = await retrieve([make_memory("I have given up kayaking. Never again.")], ending, resumed, use="ballot")
+    assert passage.updates == (str(resumed.id),)
+
+
 async def test_a_private_span_hides_only_its_paragraph() -> None:
     [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}", private=True, private_from=0, private_to=5)])
     assert passage.evidence.quote == POTTERY
