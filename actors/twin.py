@@ -377,6 +377,8 @@ class Twin:
         """Fill in a ballot without journaling it. With an LLM, a member's twin first reads the project's messages."""
         if self._dependencies.model and not policy.is_guest:
             policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
+        if any(id not in policy.whole.by_id for id in proposal.cited):
+            await self._load_posts(policy, proposal)
         return await cast_ballot(self._evaluator, policy, proposal, lines)
 
     async def _load_explained(self, room: str) -> Explained | None:

@@ -187,7 +187,8 @@ class Debate:
             if message.kind != "reply" or (reads_replies and message.person != person and not message.proposed)
         ]
 
-        cited: list[str] = []
+        posted = [message for message in messages if message.person == person and message.kind == "position"]
+        cited = [id for position in posted for id in position.used]
         if opening := self.openings.get(person):
             cited += opening.position.used if opening.position else ()
             cited += (source.id for source in opening.note)

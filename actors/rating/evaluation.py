@@ -184,6 +184,8 @@ class Evaluator:
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
             )
+        if policy:
+            passages = (*_list_cited_posts(policy, proposal, passages), *passages)
 
         entries = self.fold.profile.entries
         elsewhere = [entry for entry in entries if entry.scope.project not in (None, proposal.project)]
@@ -275,6 +277,13 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
     """List the distinct candidates, tasks and plan items to judge, in the form in which the matcher gets them."""
     return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
+
+
+def _list_cited_posts(policy: DisclosurePolicy, proposal: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
+    """Return as passages the person's posts that their position cites, unless the search has `found` them."""
+    cited = [post for post in policy.posts if post.id in proposal.cited]
+    missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
+    return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]
 
 
 def _list_comments(profile: Profile, proposal: RoomQuestion) -> list[Passage]:

@@ -1,7 +1,9 @@
 """Marked words in a debate whose scripted LLM repeats all that it reads: who gets them, and how they are taken back."""
 
+import json
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any, override
 from unittest.mock import patch
 
@@ -10,6 +12,7 @@ from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
 from actors.profile.forms import Form
+from actors.selection import select_entries
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.mediator_llm import build_mediator
@@ -322,3 +325,23 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     copy = await Table.seat()
     await copy.world.journal.append(redacted, "copy")
     assert (await copy.submit(room, Reopened())).winner
+
+
+async def test_a_ballot_and_a_check_see_all_that_the_position_and_the_note_rest_on() -> None:
+    table = await Table.seat("speak_for_me", *(f"I love dinner{number} with {UNCITED}." for number in range(6)))
+    await post(table, "ana", "The zqxposted place has a terrace.")
+
+    with (
+        patch("actors.rating.evaluation.select_entries", partial(select_entries, budget=50)),
+        patch("actors.rating.evaluation.retrieve_passages", return_value=()),
+        patch("actors.selection.EntrySelector.rank", return_value=[]),
+        patch.object(table.model, "complete", wraps=table.model.complete) as complete,
+    ):
+        await table.debate()
+
+    for schema in ("Judgements", "CheckedText"):
+        calls = [call for call in complete.call_args_list if call.kwargs["schema"].__name__ == schema]
+        prompts = [json.loads(call.args[0][1].content) for call in calls]
+        evidence = next(str(prompt["evidence"]) for prompt in prompts if prompt["person"] == "Ana")
+        assert find_markers(evidence) >= {"zqxsaid", "zqxquiet", "zqxposted"}
+        assert "dinner0" not in evidence
