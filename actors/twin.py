@@ -164,7 +164,7 @@ class Twin:
         sent = message.event
         projects = [project for project in projects if project == sent.project] or projects
         policies = [await self.editor.load_policy(project) for project in projects]
-        sayable = await select_sayable(policies, sent.content, self.memory.selector, search.cited)
+        sayable = await select_sayable(policies, sent.content, self.memory.selector, self._similarity, search.cited)
         answer, changes = await self._chat.answer(message, replace(search, sayable=sayable))
 
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]

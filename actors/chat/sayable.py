@@ -1,11 +1,15 @@
 """What a twin may tell a member who asks it: the same wordings as in a brief, and nothing of where they come from."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
+from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.selection import EntrySelector, select_entries
+from parley.errors import RetrievalError
 from parley.profile.entries import ProfileEntry
+from parley.profile.lines import sort_by_date
 from parley.profile.wording import is_worded_plainly
 from parley.records import Evidence
 
@@ -23,12 +27,24 @@ class Sayable(NamedTuple):
 
 
 async def select_sayable(
-    policies: Sequence[DisclosurePolicy], question: str, selector: EntrySelector, cited: Sequence[Evidence] = ()
+    policies: Sequence[DisclosurePolicy],
+    question: str,
+    selector: EntrySelector,
+    similarity: SimilarityService,
+    cited: Sequence[Evidence] = (),
 ) -> Sayable:
-    """Choose what any of these projects may hear on a question, first what the last answer `cited`."""
+    """Choose what any of these projects may hear on a question, first what the last answer `cited`.
+
+    The answer shows their order. So it goes by the words that the member may read, while Mem0 ranks by raw text.
+    """
     by_wording = {entry.wording: entry for policy in policies for entry in policy.list_sayable()}
-    ranking = [*(evidence.id for evidence in cited), *await selector.rank([question])]
-    selected = select_entries(list(by_wording.values()), ranking)
+    kept = [evidence.id for evidence in cited]
+    ranking = [*kept, *await selector.rank([question])]
+    selected = sort_by_date(select_entries(list(by_wording.values()), ranking))[::-1]
+    with suppress(RetrievalError):
+        [cosines] = await similarity.compare([question], [entry.wording for entry in selected])
+        selected = [selected[index] for index in (-cosines).argsort(kind="stable")]
+    selected.sort(key=lambda entry: entry.id not in kept)
 
     entries: list[ProfileEntry] = []
     passages: list[Evidence] = []

@@ -7,7 +7,9 @@ from typing import Any
 
 import pytest
 
+from actors.chat.sayable import select_sayable
 from actors.matching.job import build_matcher
+from actors.matching.similarity import SimilarityService
 from actors.selection import select_entries
 from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
@@ -191,3 +193,17 @@ async def test_a_passage_about_an_ended_limit_comes_with_its_end(ana: Ana) -> No
     assert "steakhouse" in ana.last_prompt
     assert "(no longer)" in ana.last_prompt
     assert "constraint" not in ana.last_prompt
+
+
+async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None:
+    orders = []
+    for quote in ("Since my divorce, in court", "On Sundays"):
+        ana = Ana()
+        await ana.state(VIOLIN.replace(quote=quote), *(say(f"wedding song {number}") for number in range(45)))
+        twin = await ana.world.twin("ana")
+        policy = await twin.editor.load_policy(PROJECT)
+        similarity = SimilarityService(ana.world.dependencies.embedder)
+        sayable = await select_sayable([policy], "Your divorce?", twin.memory.selector, similarity)
+        orders.append([said.quote for said in (*sayable.entries, *sayable.passages)])
+    assert len(orders[0]) == 46
+    assert orders[0] == orders[1]
