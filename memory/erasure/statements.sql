@@ -51,6 +51,10 @@ DELETE FROM event WHERE stream = %(stream)s RETURNING ordinal;
 WITH owner AS (DELETE FROM lease WHERE address = %(stream)s)
 DELETE FROM stream WHERE address = %(stream)s;
 
+-- The twins that answered a person's briefs and inquiries have cached searches for those questions.
+-- name: people_asked_by
+SELECT DISTINCT split_part(stream, '/', 2) FROM referring_to('person/' || %(person)s) WHERE kind = 'disclosed';
+
 -- name: drop_from_audiences
 UPDATE event
 SET payload = jsonb_set(payload #- '{record,question}' #- '{record,answer}',

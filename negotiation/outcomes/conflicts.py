@@ -169,7 +169,7 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
 
     return Closing(
         at=stored.occurred_at,
-        proposal=asked.replace(issues=tuple(issues.values()), context=(), description=""),
+        proposal=asked.replace(issues=tuple(issues.values()), context=(), description="", searches=()),
         winner=result.winner,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,

@@ -57,6 +57,9 @@ from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Re
 from parley.text.words import fold_text, split_words
 from parley.text.zone_names import look_up_zone
 
+_MAX_SEARCHES = 24
+_MAX_SEARCH_CHARS = 200
+
 _Clock = Annotated[str, Field(pattern=r"^([01]?[0-9]|2[0-4]):[0-5][0-9](:00)?$", description="local time, HH:MM")]
 _Quote = Annotated[str, Field(description="copied word for word from the input")]
 _Name = Annotated[str, Field(min_length=1, max_length=200, description='short, such as "menu" or "day"')]
@@ -390,7 +393,7 @@ class _Converter:
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in output.unused if not self._is_option_text(part)),
             context=context,
-            searches=output.searches,
+            searches=tuple(search[:_MAX_SEARCH_CHARS] for search in output.searches[:_MAX_SEARCHES]),
         )
 
     def _convert_given(self, output: IssueOutput, given: IssueRequest) -> Issue:

@@ -184,6 +184,8 @@ class RoomConfig(RoomTerms):
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
         """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""
         proposal = self.proposal.with_issues(issues or self.proposal.issues)
+        if proposal.list_labels() != self.proposal.list_labels():
+            proposal = proposal.replace(searches=())  # Large twins write their own for the new options.
         read_by = "planner" if issues else self.read_by
         return self.replace(proposal=proposal, read_by=read_by, unused=())
 

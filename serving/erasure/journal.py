@@ -303,6 +303,8 @@ class JournalErasure:
 
         await rewrite.run("add_tombstones", names=[twin_address(person)])
         await rewrite.run("disown_pending", person=person)
+        asked = await rewrite.fetch_ids("people_asked_by", person=person)
+        rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=asked)
         await rewrite.run("drop_from_audiences", person=person)
         await rewrite.delete_personal_rows(person)
 

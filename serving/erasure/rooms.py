@@ -59,7 +59,7 @@ async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Colle
         description = "" if config.proposal.description in notes else config.proposal.description
         redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
         await _replace(rewrite, stored, RoomOpened(config=redacted))
-        await _erase_prose(rewrite, stored)
+        await _erase_prose(rewrite, stored.stream)
 
 
 async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> None:
@@ -71,13 +71,17 @@ async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> 
 
         # A twin's report on a room has its quotes.
         await erase_answers(rewrite, [str(stored.id) for stored in events])
-        await _erase_prose(rewrite, events[0].narrow(RoomOpened))
+        await _erase_prose(rewrite, room)
 
 
-async def _erase_prose(rewrite: JournalRewrite, opening: StoredEvent[RoomOpened]) -> None:
+async def _erase_prose(rewrite: JournalRewrite, stream: str) -> None:
     """Withdraw and erase all that an LLM wrote for a room, because it may repeat the project's context."""
-    if opening.event.config.model:
-        await _withdraw(rewrite, opening.stream, Withdrawal(person=None))
+    opening = (await _load_room(rewrite, stream))[0].narrow(RoomOpened)
+    config = opening.event.config
+    if config.model:
+        redacted = config.replace(proposal=config.proposal.replace(searches=()))
+        await _replace(rewrite, opening, RoomOpened(config=redacted))
+        await _withdraw(rewrite, stream, Withdrawal(person=None))
 
 
 async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal, erased: str | None = None) -> None:

@@ -30,6 +30,7 @@ from parley.rooms.debate import Message
 from serving.erasure.eraser import Eraser
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
+from serving.erasure.rooms import erase_notes
 from tests.fakes.events import make_stated
 from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -409,3 +410,23 @@ async def test_forgetting_goes_by_citations_and_erasure_by_prompts(
 
     stored = str(await harness.adapters.journal.read(stream))
     assert [text for text in used if f"text={text!r}" in stored] == left
+
+
+async def test_searches_go_with_the_context_that_their_writer_read(harness: TwinHarness) -> None:
+    uid = await harness.person("searches")
+    stream = await open_room(harness, uid, context=["In Timbuktu."], searches=["I love Timbuktu"])
+    await harness.adapters.postgres.run(
+        lambda connection: erase_notes(JournalRewrite(connection), [f"project/{uid}"], ["In Timbuktu."])
+    )
+    assert "Timbuktu" not in str(await harness.adapters.journal.read(stream))
+
+
+async def test_cached_searches_go_with_their_asker(harness: TwinHarness, fresh_database: str) -> None:
+    await create_person(harness, "asked", "I love olives.")
+    project = await harness.project("inquiry", "asked", await harness.person("asker"))
+    await harness.twins["asked"].answer_inquiry(project, "Olives?", "asker")
+
+    with psycopg.connect(fresh_database, autocommit=True) as connection:
+        connection.execute("INSERT INTO model_answer VALUES ('asked', 'key', 'searches', 't')")
+        await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="person", of="asker"))
+        assert not connection.execute("SELECT 1 FROM model_answer WHERE person = 'asked'").fetchall()

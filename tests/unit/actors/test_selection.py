@@ -13,6 +13,7 @@ from actors.matching.similarity import SimilarityService
 from actors.selection import select_entries
 from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from parley.errors import LlmTooLarge, RetrievalError
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
@@ -207,3 +208,11 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
         orders.append([said.quote for said in (*sayable.entries, *sayable.passages)])
     assert len(orders[0]) == 46
     assert orders[0] == orders[1]
+
+
+def test_searches_lapse_when_the_options_are_corrected() -> None:
+    request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=["ana"])
+    config = build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
+    config = config.replace(proposal=OUTING)
+    assert config.apply_review(OUTING.issues).proposal.searches == OUTING.searches
+    assert config.apply_review([make_issue("outing", "Cinema", "Zoo")]).proposal.searches == ()

@@ -132,3 +132,8 @@ async def test_parsed_prices_against_a_limit(label: str, amounts: list[int], nig
     )
     limit = PriceLimit(amount=40, per="night" if nights else "person")
     assert limit.check_price(parsed.issues[0].candidates[0], 2) == status
+
+
+async def test_searches_are_bounded() -> None:
+    answer = choice({"label": "Roma"}, {"label": "Lotus"}) | {"searches": ["pasta " * 100] * 100}
+    assert len("".join((await parse("Roma or Lotus?", answer)).searches)) < 5_000
