@@ -1162,7 +1162,7 @@ class LoggedDisclosure(Model):
     audience_names: list[str]
     words: DisclosedWords
     named: list[str]
-    """The entries that were read to write a position, note, reply or brief."""
+    """The entries that a position, note, reply, brief or answer cites."""
     checked: list[str]
     """The limits that options were checked against, without being named."""
 
