@@ -117,6 +117,7 @@ class LlmAnswerGenerator:
                 shown = [passage.evidence for passage in request.passages]
                 shown += [evidence for result in request.results for evidence in result.evidence]
                 read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
+                read += [found.decision.id for found in request.decisions]
                 return output.build_reply().replace(read=read)
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
