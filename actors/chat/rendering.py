@@ -121,8 +121,8 @@ def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -
 
 
 def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[ChatMessage]:
-    """Return the latest turns that fit into half as many tokens as the evidence gets. A long one is shortened."""
-    tokens = evidence_tokens // 2
+    """Return the latest turns that fit into a quarter of the tokens that the evidence gets. A long one is shortened."""
+    tokens = evidence_tokens // 4
     fitting: list[ChatMessage] = []
     for turn in reversed(history):
         content = turn.content[:_MAX_TEXT_CHARS]

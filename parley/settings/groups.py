@@ -97,7 +97,7 @@ class ModelSettings(SettingsGroup):
     evidence_tokens: int = Field(
         EVIDENCE_TOKENS,
         ge=500,
-        description="Tokens of evidence per answer; the context window must be 1,500 tokens larger",
+        description="Tokens of evidence per answer; the context window should be half as large again",
     )
     tokens_per_day: int = Field(
         2_000_000, ge=0, description="Token budget per UTC day for what one person or program asks, opens and imports"

@@ -39,7 +39,7 @@ async def test_the_prompt_ends_with_the_whole_conversation() -> None:
 async def test_a_conversation_that_is_too_long_for_the_model_loses_its_beginning() -> None:
     model = ScriptedModel(LlmTooLarge("too long"), "No idea. [unknown]")
     history = [ChatMessage(role="user", content=f"Stop {number}. {'Far. ' * 200}") for number in range(12)]
-    await LlmAnswerGenerator(model, 8_000).answer(replace(make_request("Where?"), history=history), discard_text)
+    await LlmAnswerGenerator(model).answer(replace(make_request("Where?"), history=history), discard_text)
     assert ["Stop 0." in prompt for prompt in model.prompts] == [True, False]
     assert "Stop 11." in model.prompts[-1]
 
