@@ -8,7 +8,7 @@ from parley.llm.answers import ask, ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
-from parley.profile.lines import sort_by_date
+from parley.profile.lines import add_date, sort_by_date
 from parley.records import Value
 
 _MIN_ENTRIES = 20
@@ -52,7 +52,7 @@ async def _shortlist(
 ) -> list[ProfileEntry]:
     """Have the LLM pick, by their wordings, the entries that bear on a `question`, the most decisive first."""
     oldest_first = sort_by_date(entries)
-    wordings = {number: entry.wording for number, entry in enumerate(oldest_first, 1)}
+    wordings = {number: add_date(entry.wording, entry, "UTC") for number, entry in enumerate(oldest_first, 1)}
 
     def read(answer: EntryShortlist) -> list[ProfileEntry]:
         """Resolve the numbers to their entries. Raises ValueError for an unknown one."""

@@ -128,11 +128,11 @@ class EntrySelector:
         return select_entries(entries, await self.rank(searches), budget) if entries else []
 
     async def list_searches(self, proposal: RoomQuestion) -> list[str]:
-        """Return what to search for in a room: its question, its options, and what an LLM wrote on reading them."""
+        """Return what to search for in a room: its question, project and options, and what an LLM wrote for them."""
         subjects = [subject.original for issue in proposal.issues for subject in issue.list_subjects()]
         options = list(dict.fromkeys(subject.description for subject in subjects if not subject.is_mediated))
         written = proposal.searches or await self.write_searches(proposal.question, options)
-        return [proposal.question, *join_searches(options), *join_searches(written)]
+        return [proposal.question, proposal.description, *join_searches(options), *join_searches(written)]
 
     async def write_searches(self, question: str, options: Sequence[str] = ()) -> Sequence[str]:
         """Have the LLM write searches for a question that no parser has read (query expansion).
@@ -154,7 +154,7 @@ class EntrySelector:
         An entry that has ended comes right after the one that holds instead, whatever that one's words.
         """
         profile = self._fold.profile
-        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in searches))
+        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in searches if search))
         unranked = self._list_unindexed()
 
         rankings = await self._search_store(searches)

@@ -106,6 +106,12 @@ async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, sea
     assert len(ana.model.prompts) == calls
 
 
+async def test_the_project_tells_what_a_vague_question_is_about(ana: Ana) -> None:
+    twin = await ana.wake(VIOLIN)
+    await twin.write_position(OUTING.replace(description="A string quartet."))
+    assert "violin" in ana.last_prompt
+
+
 async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> None:
     twin = await ana.wake(FERRIES.replace(audience="self"))
     await twin.write_position(OUTING)
