@@ -12,7 +12,7 @@ from math import ceil
 from uuid import UUID
 
 from actors.profile.fold import ProfileFold
-from actors.profile.validity import stands_in
+from actors.profile.validity import ExceptionIndex
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.errors import LlmError, RetrievalError
 from parley.identity import derive_id
@@ -70,11 +70,10 @@ def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> 
 
 def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
     """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
-    narrow = [entry for entry in entries if entry.is_narrow]
+    exceptions = ExceptionIndex(entry for entry in entries if entry.is_narrow)
     seen: set[str] = set()
     for entry in entries:
-        exceptions = [other for other in narrow if stands_in(other, entry)]
-        for shown in (*exceptions, entry):
+        for shown in (*exceptions.find(entry), entry):
             if shown.id not in seen:
                 seen.add(shown.id)
                 yield shown

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
-from actors.profile.validity import get_category, stands_in
+from actors.profile.validity import ExceptionIndex, get_category
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
@@ -52,8 +52,8 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     """
     entries = [entry for entry in profile.entries if entry.scope.project in (None, project)]
     entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
-    exceptions = [entry for entry in _list_exceptions(entries) if not entry.scope.occasion]
-    entries = [_pause(entry, exceptions) for entry in entries]
+    exceptions = ExceptionIndex(entry for entry in _list_exceptions(entries) if not entry.scope.occasion)
+    entries = [_pause(entry, exceptions.find(entry)) for entry in entries]
     entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
     return profile.replace(entries=entries)
 
@@ -70,15 +70,16 @@ def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) 
     subjects = list(_list_subjects(proposal))
     likely = _guess_period(proposal)
     guessed = [subject._replace(period=subject.period or likely) for subject in subjects]
-    fits = {entry.id: _find_fits(entry, profile, proposal, subjects, judged) for entry in profile.current}
-    exceptions = _list_exceptions(profile.entries)
+    exceptions = ExceptionIndex(_list_exceptions(profile.entries))
+    for_occasions = [entry for entry in profile.current if entry.scope.occasion]
+    fits = {entry.id: _find_fits(entry, for_occasions, proposal, subjects, judged) for entry in profile.current}
 
     entries: list[ProfileEntry] = []
     for entry in profile.entries:
-        if entry.superseded_at:
+        stand_ins = exceptions.find(entry)
+        if entry.superseded_at or not (stand_ins or entry.paused or _depends_on_question(entry)):
             entries.append(entry)
         elif set(fits[entry.id].values()) != {"no"}:
-            stand_ins = [exception for exception in exceptions if stands_in(exception, entry)]
             timed = guessed if isinstance(entry.value, Preference) else subjects
             entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, (proposal.asked_at, likely[1])))
     return profile.replace(entries=entries)
@@ -95,10 +96,12 @@ def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     return [entry for entry in current if entry.is_narrow or get_category(entry)]
 
 
-def _pause(entry: ProfileEntry, exceptions: Sequence[ProfileEntry]) -> ProfileEntry:
-    """Return an entry with the periods in which exceptions stand in for it, or superseded if one always does."""
-    as_wide = [other for other in exceptions if get_category(other) in (None, get_category(entry))]
-    periods = [_get_period(other) for other in as_wide if not entry.superseded_at and stands_in(other, entry)]
+def _pause(entry: ProfileEntry, stand_ins: Sequence[ProfileEntry]) -> ProfileEntry:
+    """Return an entry with the periods in which these stand in for it, or superseded if one always does."""
+    if entry.superseded_at or not stand_ins:
+        return entry
+
+    periods = [_get_period(other) for other in stand_ins if get_category(other) in (None, get_category(entry))]
     if (_EARLIEST, _LATEST) in periods:
         return entry.replace(superseded_at=entry.stated_at)
     return entry.replace(paused=sorted({*entry.paused, *periods})) if periods else entry
@@ -146,25 +149,33 @@ def _apply_to_subjects(
 
 
 def _find_fits(
-    entry: ProfileEntry, profile: Profile, proposal: RoomQuestion, subjects: Sequence[_Subject], judged: Fits
+    entry: ProfileEntry,
+    others: Sequence[ProfileEntry],
+    proposal: RoomQuestion,
+    subjects: Sequence[_Subject],
+    judged: Fits,
 ) -> dict[str, Fit]:
     """Say by candidate ID whether the entry's occasion, such as "lunch", applies: as `judged`, or else by words.
 
     An entry without an occasion fits all. Others wrote what the LLM has read, so it cannot exempt a candidate that
-    names a hard limit's occasion.
+    names a hard limit's occasion. `others` are all entries with an occasion.
     """
     occasion = entry.scope.occasion
     if not occasion:
         return {subject.candidate.id: "yes" for subject in subjects}
 
-    same_type = [other for other in profile.current if other.value.type == entry.value.type]
-    rivals = {other.scope.occasion for other in same_type if other.scope.occasion}
     fits: dict[str, Fit] = {}
+    if answers := judged.get(occasion):
+        fits = {subject.candidate.id: answers.get(subject.candidate.id, answers[QUESTION]) for subject in subjects}
+        if not entry.value.is_hard:
+            return fits
+
+    same_type = [other for other in others if other.value.type == entry.value.type]
+    rivals = {other.scope.occasion for other in same_type if other.scope.occasion}
     for issue, candidate, *_ in subjects:
         fit = _match_words(occasion, rivals, proposal, issue, candidate)
-        if occasion in judged and not (fit == "yes" and entry.value.is_hard):
-            fit = judged[occasion].get(candidate.id, judged[occasion][QUESTION])
-        fits[candidate.id] = fit
+        if fit == "yes" or not answers:
+            fits[candidate.id] = fit
     return fits
 
 

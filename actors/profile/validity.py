@@ -116,6 +116,27 @@ def stands_in(exception: Statement, rule: ProfileEntry) -> bool:
     return is_named or _share_subject(exception, rule)
 
 
+class ExceptionIndex:
+    """Finds the entries that stand in for a rule, without comparing each rule with each exception."""
+
+    def __init__(self, exceptions: Iterable[ProfileEntry]) -> None:
+        self._exceptions = list(exceptions)
+        self._positions: dict[str, list[int]] = defaultdict(list)  # by subject, named key and ID
+        for position, exception in enumerate(self._exceptions):
+            for term in (_name_subject(exception), *exception.supersedes, exception.id):
+                self._positions[term].append(position)
+
+    def find(self, rule: ProfileEntry) -> list[ProfileEntry]:
+        """Return the exceptions that stand in for a rule, in their given order."""
+        if not self._exceptions:
+            return []
+
+        terms = [_name_subject(rule), rule.key] + [link.other for link in rule.links]
+        positions = {position for term in terms for position in self._positions.get(term, ())}
+        related = [self._exceptions[position] for position in sorted(positions)]
+        return [exception for exception in related if stands_in(exception, rule)]
+
+
 def can_be_exception(exception: Statement, rule: Statement) -> bool:
     """Whether `exception` has a narrower scope than `rule`, or is temporary (and newer, if both are).
 
@@ -142,6 +163,12 @@ def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
     if entry.superseded_at:
         return []
     return [other for other in profile.current if other.is_narrow and stands_in(other, entry)]
+
+
+def _name_subject(statement: Statement) -> str:
+    """Return a name that is equal for any two statements for which `_share_subject` holds."""
+    value = statement.value
+    return value.type if type(value) in (Availability, PriceLimit, Capacity) else value.key
 
 
 def _share_subject(later: Statement, earlier: Statement) -> bool:

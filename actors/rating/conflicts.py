@@ -7,7 +7,7 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries
-from actors.profile.validity import get_category, stands_in
+from actors.profile.validity import ExceptionIndex, get_category
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
@@ -64,8 +64,9 @@ def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) ->
     Appointments are left out. Return "" if there is nothing to hash.
     """
     limits = [entry for entry in profile.current if may_cause_conflict(entry.value)]
-    narrow = [entry for entry in profile.current if entry.is_narrow]
-    limits += [entry for entry in narrow if any(stands_in(entry, limit) for limit in limits)]
+    exceptions = ExceptionIndex(entry for entry in profile.current if entry.is_narrow)
+    stand_ins = {exception.id for limit in limits for exception in exceptions.find(limit)}
+    limits += [entry for entry in profile.current if entry.id in stand_ins]
     entries = [
         (limit.id, limit.status, limit.unused, limit.valid_until and limit.valid_until.timestamp()) for limit in limits
     ]
