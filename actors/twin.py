@@ -426,9 +426,10 @@ class Twin:
         if not ids:
             return
 
+        named = set(ids)
         record = self._build_disclosure(proposal).replace(
-            named=sorted(set(ids)),
-            noted=[entry.id for entry in policy.list_entries("mediator") if entry.id in ids],
+            named=sorted(named),
+            noted=[entry.id for entry in policy.profile.entries if entry.id in named and entry.audience == "mediator"],
             is_unsent=policy.mode != "speak_for_me",
         )
         await self._log_disclosure(record)

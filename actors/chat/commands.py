@@ -37,14 +37,13 @@ from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import is_question_sentence, keep_statements
-from actors.profile.validity import is_outdated
 from parley.chat import Answer, PickList
 from parley.commands import Command
 from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.profile.claims import collect_claims, identify_claim
+from parley.profile.claims import collect_claims, identify_claim, is_outdated
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry

@@ -21,12 +21,12 @@ from actors.chat.prompts import (
 )
 from actors.chat.workspace import ToolResult
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
-from actors.profile.validity import is_outdated
 from actors.profile.voice import build_style_prompt
 from actors.selection import select_entries
 from parley.iterables import interleave, take_within
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
+from parley.profile.claims import is_outdated
 from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import MAX_DETAILED, add_date, describe_entry

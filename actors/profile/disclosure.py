@@ -7,9 +7,9 @@ restricting, and a crash only delays them. An entry that a newer statement has m
 """
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
-from functools import cached_property
+from functools import cache, cached_property
 
 from pydantic import Field
 
@@ -24,6 +24,7 @@ from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.base import Audience
+from parley.profile.caching import cache_per_profile
 from parley.profile.claims import identify_claim, list_outdated, list_standing
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
@@ -101,17 +102,10 @@ class DisclosurePolicy:
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
 
-    @cached_property
+    @property
     def unused(self) -> tuple[ProfileEntry, ...]:
-        """The entries that the person switched off with "do not use this", and earlier statements of the same."""
-        entries = self.whole.entries
-        since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
-
-        def was_switched_off_later(entry: ProfileEntry) -> bool:
-            """Whether the person switched off the same claim after they had stated this entry."""
-            return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
-
-        return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
+        """The entries that count in no room."""
+        return _find_unused(self.whole)
 
     @cached_property
     def profile(self) -> Profile:
@@ -200,7 +194,7 @@ class DisclosurePolicy:
     def _narrow(self, entry: ProfileEntry) -> ProfileEntry:
         """Return an entry with the audience that it has here."""
         audience = self.find_audience(entry)
-        return entry if audience == entry.audience else entry.replace(audience=audience)
+        return entry if audience == entry.audience else _make_copier(self.whole)(entry.id, audience)
 
     def list_entries(self, audience: Audience) -> list[ProfileEntry]:
         """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
@@ -224,7 +218,7 @@ class DisclosurePolicy:
 
     def awaits_release(self, entry: ProfileEntry) -> bool:
         """Return whether an entry of `profile` goes to the mediator only because its source is not released here."""
-        return entry.audience == "mediator" and entry.id in self._worded_for_group
+        return entry.audience == "mediator" and self.whole.by_id[entry.id].audience == "group"
 
     def _make_bare(self, entry: ProfileEntry) -> ProfileEntry:
         """Return an entry in code's wording, without its reason or the words of its condition."""
@@ -233,11 +227,6 @@ class DisclosurePolicy:
             value = value.replace(condition="a condition is met")
         wording = word_statement(entry.replace(value=value, private=True), self.whole.timezone)
         return entry.replace(wording=wording)
-
-    @cached_property
-    def _worded_for_group(self) -> set[str]:
-        """The IDs of the entries whose own audience is the group."""
-        return {entry.id for entry in self.whole.entries if entry.audience == "group"}
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
@@ -274,6 +263,29 @@ class DisclosurePolicy:
         )
 
 
+@cache_per_profile
+def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
+    """Return the entries that the person switched off with "do not use this", and earlier statements of the same."""
+    entries = profile.entries
+    since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
+
+    def was_switched_off_later(entry: ProfileEntry) -> bool:
+        """Whether the person switched off the same claim after they had stated this entry."""
+        return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
+
+    return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
+
+
+@cache_per_profile
+def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
+    """Return a function that copies the entry with an ID for another audience, and makes each copy only once.
+
+    An unreleased source needs thousands at each step of a room. Which audience an entry has is never cached.
+    """
+    entries = profile.by_id
+    return cache(lambda id, audience: entries[id].replace(audience=audience))
+
+
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
     """Return the fingerprints of the sentences that are forgotten, confided, out of use, or no longer shared."""
     policy = DisclosurePolicy(fold, "")
@@ -294,7 +306,7 @@ def find_restricted(
     """
     policy = DisclosurePolicy(fold, project)
     forgotten = fold.state.forgotten
-    entries = {entry.id: entry for entry in policy.whole.entries}
+    entries = policy.whole.by_id
     unused = {entry.id for entry in policy.unused}
 
     def find_allowed(id: str, told: Told) -> Reach:

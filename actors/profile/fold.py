@@ -49,6 +49,7 @@ from parley.events.twin import (
 )
 from parley.identity import derive_id, make_chat_key
 from parley.journal import StoredEvent
+from parley.profile.caching import cache_per_profile
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy, Occurrence, is_in_use
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
@@ -758,6 +759,7 @@ class ProfileFold:
             self.state.statements[entry_id] = statement.make_private(confidential=True)
 
 
+@cache_per_profile
 def drop_credential_entries(profile: Profile) -> Profile:
     """Remove entries that quote a password or a similar secret.
 

@@ -73,16 +73,6 @@ def is_repetition(first: Statement, second: Statement) -> bool:
     return identify_claim(first) == identify_claim(second)
 
 
-def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
-    """Whether the entry is no longer true. One that was superseded by a repetition still is."""
-    if entry.superseded_at is None:
-        return False
-    if entry.view:
-        return not any(other.view == entry.view for other in profile.current)
-    key = entry.key
-    return not any(other.key == key and is_repetition(entry, other) for other in profile.current)
-
-
 def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry, ...]:
     """Return the hard limits that an extracted statement contradicts or relaxes, but cannot end."""
 

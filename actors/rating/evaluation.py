@@ -269,7 +269,8 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 
     One that was `cited` may since have been repeated, and one that `updates` a passage may only end a view.
     """
-    repeated = [entry for entry in list_standing(profile) if entry.superseded_at and entry.id in cited]
+    superseded = {entry.id for entry in profile.entries if entry.superseded_at}.intersection(cited)
+    repeated = [entry for entry in list_standing(profile) if entry.id in superseded] if superseded else []
     endings = [entry for id in updates if (entry := profile.by_id.get(id)) and entry.is_ending]
     return repeated + endings
 

@@ -2,7 +2,7 @@
 
 import logging
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from itertools import batched, islice
 from math import ceil
@@ -14,6 +14,7 @@ from actors.profile.sentence_types import keep_statements
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
 from parley.iterables import interleave
+from parley.profile.caching import cache_per_profile
 from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import Passage
@@ -23,7 +24,7 @@ from parley.profile.withheld import fingerprint_clauses, fingerprint_statements,
 from parley.records import Memory
 from parley.text.credentials import has_credentials
 from parley.text.quotation import FIRST_PERSON, split_quotable
-from parley.text.words import split_words
+from parley.text.words import normalise_text, split_words
 
 log = logging.getLogger(__name__)
 
@@ -117,20 +118,13 @@ class _VisibleText:
         self._use = use
         self._excluded = fold.state.forgotten | fold.state.hidden_posts
 
-        outdated = list_untrue(profile)
-        settled = outdated + [entry for entry in profile.entries if entry.id in profile.corrected]
-        narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
-
-        self._updates: dict[str, list[str]] = defaultdict(list)  # entry IDs, by the fingerprint of a sentence
-        for entry in (*settled, *narrow):
-            for fingerprint in fingerprint_statements([entry]):
-                self._updates[fingerprint].append(profile.find_latest(entry).id)
+        self._updates = _index_updates(profile)
         self._withdrawn = fold.state.silenced | self._updates.keys()
 
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "value_summary")]
-        ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
+        ended = [entry for entry in profile.entries if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
-        self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
+        self._hidden = _collect_phrases(subjects) | _collect_sentences(private)
 
         self._withheld_turns = {*fold.state.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
@@ -220,19 +214,32 @@ class _VisibleText:
             start = end + 2
 
 
+@cache_per_profile
+def _index_updates(profile: Profile) -> Mapping[str, Sequence[str]]:
+    """Return the IDs of the entries that hold in place of a sentence, by its fingerprint."""
+    corrected = [entry for entry in profile.entries if entry.id in profile.corrected]
+    narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
+
+    updates: dict[str, list[str]] = defaultdict(list)
+    for entry in (*list_untrue(profile), *corrected, *narrow):
+        for fingerprint in fingerprint_statements([entry]):
+            updates[fingerprint].append(profile.find_latest(entry).id)
+    return dict(updates)
+
+
 def _collect_sentences(entries: Sequence[ProfileEntry]) -> set[str]:
     """Return the normalised sentences of the entries' quotes."""
-    return {_normalise(sentence) for entry in entries for sentence in split_quotable(entry.quote)} - {""}
+    return _collect_phrases(sentence for entry in entries for sentence in split_quotable(entry.quote))
+
+
+def _collect_phrases(texts: Iterable[str]) -> set[str]:
+    """Return the texts that have words, normalised."""
+    return {normalise_text(text) for text in texts if split_words(text)}
 
 
 def _repeats(text: str, phrases: set[str]) -> bool:
     """Return whether a text contains any of the phrases, which must be normalised."""
     if not phrases:
         return False
-    plain = _normalise(text)
+    plain = normalise_text(text)
     return any(phrase in plain for phrase in phrases)
-
-
-def _normalise(text: str) -> str:
-    """Reduce a text to its words, each between spaces, so that a substring matches only whole words."""
-    return "".join(f" {word} " for word in split_words(text))

@@ -1,7 +1,9 @@
 """Tell a repeated statement from a changed one."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 
+from parley.profile.caching import cache_per_profile
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.withheld import fingerprint_sentence
@@ -48,10 +50,26 @@ def fingerprint_claim(statement: Statement) -> str:
     return fingerprint_sentence(str(identify_claim(statement)))
 
 
+def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
+    """Whether the entry is no longer true. One that was superseded by a repetition still is."""
+    if entry.superseded_at is None:
+        return False
+    related = _group_current(profile).get(entry.view or entry.key, ())
+    return identify_view(entry) not in map(identify_view, related)
+
+
+@cache_per_profile
+def _group_current(profile: Profile) -> Mapping[str, Sequence[ProfileEntry]]:
+    """Return the current entries by their view or, if they have none, by their key."""
+    groups: dict[str, list[ProfileEntry]] = defaultdict(list)
+    for entry in profile.current:
+        groups[entry.view or entry.key].append(entry)
+    return groups
+
+
 def list_outdated(profile: Profile) -> list[ProfileEntry]:
     """Return the superseded entries whose claim no current entry repeats, and which are thus no longer true."""
-    views = set(map(identify_view, profile.current))
-    return [entry for entry in profile.entries if entry.superseded_at and identify_view(entry) not in views]
+    return [entry for entry in profile.entries if is_outdated(entry, profile)]
 
 
 def list_untrue(profile: Profile) -> list[ProfileEntry]:

@@ -168,7 +168,7 @@ class Statement(Value):
     @property
     def is_unread(self) -> bool:
         """Whether it only marks a sentence that was not understood."""
-        return isinstance(self.value, Unread)
+        return self.value.type == "unread"
 
     @property
     def is_ending(self) -> bool:

@@ -10,8 +10,9 @@ from dataclasses import dataclass
 from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
 from actors.profile.citations import cite_entries, is_source
-from actors.profile.validity import is_outdated, list_stand_ins
+from actors.profile.validity import list_stand_ins
 from parley.iterables import interleave
+from parley.profile.claims import is_outdated
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet

@@ -11,13 +11,13 @@ from actors.profile.corrections import plan_correction, plan_inherited_secrets
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.link_review import AGREE, KEEP, ask_about_links, read_answer
-from actors.profile.validity import is_outdated, list_stand_ins
+from actors.profile.validity import list_stand_ins
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
-from parley.profile.claims import list_outdated, restore_reasons
+from parley.profile.claims import is_outdated, list_outdated, restore_reasons
 from parley.profile.entries import Change, ProfileEntry
 from parley.profile.withheld import fingerprint_statements
 

@@ -5,7 +5,8 @@ from datetime import datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from actors.profile.validity import find_protected, is_outdated, resolve_entries
+from actors.profile.validity import find_protected, resolve_entries
+from parley.profile.claims import is_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
