@@ -8,7 +8,7 @@ from datetime import datetime
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.citations import PROJECT, contains_words, is_source, spans_overlap
+from actors.profile.citations import PROJECT, SourceIndex, contains_words, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_value_summary_id
@@ -72,6 +72,7 @@ class _View:
             ]
             secrets = [statement for statement in fold.statements.values() if statement.is_unread and statement.private]
 
+        self._hidden_sources = SourceIndex(self._hidden)
         self._withheld = fold.state.silenced | fingerprint_statements([*self._hidden, *secrets])
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
@@ -83,17 +84,17 @@ class _View:
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [text for text in texts if text.id.partition(":")[0] not in excluded]
 
-        outdated = list_untrue(self.profile)
-        narrow = [entry for entry in self.profile.current if entry.is_narrow]
-        private = [entry for entry in self.profile.entries if entry.private]
+        outdated = SourceIndex(list_untrue(self.profile))
+        narrow = SourceIndex(entry for entry in self.profile.current if entry.is_narrow)
+        private = SourceIndex(entry for entry in self.profile.entries if entry.private)
         return [
             ChatPassage(
                 evidence=text,
                 written_at=text.valid_from,
                 thread=found.threads.get(text.id, "") if self._is_owner else "",
-                private=text.id in found.private or any(is_source(text, entry) for entry in private),
-                superseded=[entry for entry in outdated if is_source(text, entry)],
-                narrow=[entry for entry in narrow if is_source(text, entry)],
+                private=text.id in found.private or bool(private.find(text)),
+                superseded=outdated.find(text),
+                narrow=narrow.find(text),
             )
             for text in _drop_copies(self._quote_texts(allowed))
         ]
@@ -140,14 +141,14 @@ class _View:
 
     def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:
         """Return an entry, with its description in place of its quote if that holds something hidden."""
-        if not (self._is_withheld(entry.quote) or any(spans_overlap(entry.span, other.span) for other in self._hidden)):
+        if not (self._is_withheld(entry.quote) or self._hidden_sources.overlaps(entry.span)):
             return entry
         return entry.hide_words(timezone)
 
     def _redact(self, evidence: Evidence) -> str:
         """Return a quote without the sentences that the sender may not see."""
         text = remove_withheld(evidence.quote, self._withheld)
-        for entry in (entry for entry in self._hidden if is_source(evidence, entry)):
+        for entry in self._hidden_sources.find(evidence):
             for sentence in split_quotable(text):  # a quote may be only part of a sentence
                 if contains_words(sentence, entry.quote):
                     text = text.replace(sentence, "").strip()

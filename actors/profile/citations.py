@@ -1,5 +1,6 @@
 """Turn parts of a profile into citable evidence, and name the authors of evidence."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from zoneinfo import ZoneInfo
 
@@ -15,6 +16,8 @@ from parley.text.words import normalise_text
 
 PROJECT = "The project"
 """The speaker of project text without a single known author."""
+
+_BLOCK_BYTES = 1_024
 
 
 def cite_entries(entries: Iterable[ProfileEntry]) -> tuple[Evidence, ...]:
@@ -111,6 +114,40 @@ def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
     if entry.source_file == evidence.source_file == CONVERSATION:
         return evidence.whose == "own" and evidence.valid_from == entry.stated_at
     return evidence.source == "chat" and evidence.valid_from == entry.stated_at
+
+
+class SourceIndex:
+    """Finds entries by the text that they were extracted from, without comparing each text with each entry."""
+
+    def __init__(self, entries: Iterable[ProfileEntry]) -> None:
+        self._entries = list(entries)
+        self._positions: dict[object, list[int]] = defaultdict(list)  # by a file's block, or a message's time
+        for position, entry in enumerate(self._entries):
+            for place in _list_blocks(entry.span) or [entry.stated_at]:
+                self._positions[place].append(position)
+
+    def find(self, evidence: Evidence) -> list[ProfileEntry]:
+        """Return the entries that were extracted from a passage or message, in their given order."""
+        nearby = self._list_at([*_list_blocks(evidence.span), evidence.valid_from])
+        return [entry for entry in nearby if is_source(evidence, entry)]
+
+    def overlaps(self, span: Span | None) -> bool:
+        """Return whether any entry's quote shares bytes with a span."""
+        if not self._entries:
+            return False
+        return any(spans_overlap(span, entry.span) for entry in self._list_at(_list_blocks(span)))
+
+    def _list_at(self, places: Iterable[object]) -> list[ProfileEntry]:
+        """Return the entries in these blocks or of these times, in their given order."""
+        positions = {position for place in places for position in self._positions.get(place, ())}
+        return [self._entries[position] for position in sorted(positions)]
+
+
+def _list_blocks(span: Span | None) -> list[tuple[str, int]]:
+    """Return the document and number of each block of 1 KiB that a span touches."""
+    if span is None:
+        return []
+    return [(span.document, block) for block in range(span.start // _BLOCK_BYTES, span.end // _BLOCK_BYTES + 1)]
 
 
 def may_answer_for_owner(evidence: Evidence) -> bool:

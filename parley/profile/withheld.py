@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Set
+from functools import lru_cache
 from hashlib import sha256
 from typing import NamedTuple
 
@@ -51,12 +52,13 @@ def fingerprint_texts(texts: Iterable[str]) -> frozenset[str]:
     return frozenset(fingerprint_sentence(sentence) for sentence in sentences if split_words(sentence))
 
 
-def fingerprint_clauses(text: str) -> set[str]:
+@lru_cache(maxsize=20_000)
+def fingerprint_clauses(text: str) -> frozenset[str]:
     """Return the hash of every sentence in a text, and of each of their clauses."""
     parts: list[str] = []
     for sentence in split_quotable(text):
         parts += (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
-    return set(map(fingerprint_sentence, parts))
+    return frozenset(map(fingerprint_sentence, parts))
 
 
 def remove_withheld(text: str, withheld: Set[str]) -> str:
