@@ -1,6 +1,6 @@
 """Have an LLM judge whether a question is about the occasions for which a person has entries."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Literal
 
 from pydantic import Field
@@ -27,7 +27,7 @@ class OccasionFit(Value):
 
 
 class OccasionFits(Value):
-    """One for each occasion."""
+    """One for each occasion that is required or may apply."""
 
     fits: tuple[OccasionFit, ...]
 
@@ -35,22 +35,28 @@ class OccasionFits(Value):
 async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel | None) -> Fits:
     """Ask the LLM whether a question is about each occasion, such as "lunch", to which an entry is restricted.
 
-    The result is empty if there are no such entries, or if no LLM answers.
+    The result is empty if there are no such entries, or if no LLM answers. A person can have hundreds of occasions, so
+    one that the LLM leaves out does not apply. It must answer for those of hard limits.
     """
     occasions: set[str] = set()
+    of_limits: set[str] = set()
     for entry in profile.current:
         if entry.scope.occasion and entry.scope.project in (None, proposal.project) and not entry.unused:
             occasions.add(entry.scope.occasion)
+            if entry.value.is_hard:
+                of_limits.add(entry.scope.occasion)
     if model is None or not occasions:
         return {}
 
     try:
-        return await JUDGE_OCCASIONS.run(model, sorted(occasions), proposal)
+        return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, proposal)
     except LlmError:  # The ballot's own call reports an outage.
         return {}
 
 
-async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQuestion) -> Fits:
+async def _ask_llm(
+    model: ChatModel, occasions: Sequence[str], of_limits: Collection[str], proposal: RoomQuestion
+) -> Fits:
     """Have the LLM say for each occasion whether the question, or only some of its options, is of that kind."""
     subjects: dict[int, str] = {}
     options: dict[int, str] = {}
@@ -60,13 +66,16 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQue
             subjects[number] = subject.original.id
             options[number] = f"{issue.name}: {subject.description[:_MAX_OPTION_CHARS]}{start}"
     numbered = dict(enumerate(occasions, 1))
+    required = [number for number, occasion in numbered.items() if occasion in of_limits]
 
     def read(answer: OccasionFits) -> Fits:
         """Map each occasion to whether it applies to the question and its options. Raises ValueError if invalid."""
-        if sorted(fit.occasion for fit in answer.fits) != list(numbered):
-            raise ValueError("answer once for each number of `occasions`")
+        answered = [fit.occasion for fit in answer.fits]
+        require_numbers(answered, numbered, "occasion")
+        if any(answered.count(number) != 1 for number in required):
+            raise ValueError("answer once for each number in `required`")
 
-        fits: dict[str, dict[str, Fit]] = {}
+        fits: dict[str, dict[str, Fit]] = {occasion: {QUESTION: "no"} for occasion in occasions}
         for fit in answer.fits:
             require_numbers(fit.only_to, subjects, "option")
             found: dict[str, Fit] = {QUESTION: "unclear" if fit.only_to else fit.applies}
@@ -79,7 +88,13 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQue
         return fits
 
     project = [*proposal.context[-1:], proposal.description]
-    data = {"project": project, "question": proposal.question, "options": options, "occasions": numbered}
+    data = {
+        "project": project,
+        "question": proposal.question,
+        "options": options,
+        "occasions": numbered,
+        "required": required,
+    }
     return await ask_and_read(model, compose_prompt(OCCASIONS_PROMPT, data), OccasionFits, read)
 
 

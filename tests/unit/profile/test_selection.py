@@ -145,6 +145,17 @@ async def test_an_llm_tells_the_occasion_by_meaning() -> None:
     assert await check(MEALS, "Wo essen wir mittags?", *PRICES, model=model) == ["met", "violated", "met"]
 
 
+async def test_an_llm_may_leave_out_the_occasion_of_a_wish() -> None:
+    wish = make_entry(Preference(subject="cake", score=1), scope=Scope(occasion="parties"))
+    model = answer({"occasion": 1, "applies": "yes"})
+    found = await check([budget(20, "lunch"), wish], "Wo essen wir mittags?", *PRICES, model=model)
+    assert found == ["met", "violated", "violated"]
+
+
+async def test_an_llm_lifts_no_limit_by_leaving_out_its_occasion() -> None:
+    assert await check(MEALS, "Where do we eat?", *PRICES, model=answer()) == ["met", "unknown", "unknown"]
+
+
 async def test_an_llm_cannot_deny_an_occasion_that_is_named() -> None:
     model = answer({"occasion": 1, "applies": "yes"}, {"occasion": 2, "applies": "no"})
     assert await check(MEALS, "Lunch?", *PRICES, model=model) == ["met", "violated", "violated"]
