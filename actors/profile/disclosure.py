@@ -86,6 +86,7 @@ class DisclosurePolicy:
         self._fold = fold
         self._sources = fold.state.sources
         self._releases_all = releases_all
+        self._released: dict[str | None, bool] = {}  # by file, or by the ID of an entry with its own choice
         self._held = frozenset(fold.state.consolidation.held if has_llm else ())
         self._proposal = proposal
         self._occasions = occasions or {}
@@ -156,7 +157,12 @@ class DisclosurePolicy:
         """Return whether a private source that holds an entry is released here."""
         if entry.is_from_post:
             return False
-        return self._allows(self._sources.find_choices(entry.id, entry.file), is_told=entry.file is None)
+
+        key = entry.id if entry.id in self._sources.choices else entry.file
+        if key not in self._released:
+            choices = self._sources.find_choices(entry.id, entry.file)
+            self._released[key] = self._allows(choices, is_told=entry.file is None)
+        return self._released[key]
 
     def is_source_released(self, source: str) -> bool:
         """Return whether what a source has yet to bring will be released here."""
@@ -280,7 +286,7 @@ def _find_unused(profile: Profile) -> tuple[ProfileEntry, ...]:
 def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
     """Return a function that copies the entry with an ID for another audience, and makes each copy only once.
 
-    An unreleased source needs thousands at each step of a room. Which audience an entry has is never cached.
+    An unreleased source needs thousands at each step of a room. Each step decides anew which audience an entry has.
     """
     entries = profile.by_id
     return cache(lambda id, audience: entries[id].replace(audience=audience))

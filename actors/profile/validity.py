@@ -145,7 +145,7 @@ def can_be_exception(exception: Statement, rule: Statement) -> bool:
 
 def get_category(statement: Statement) -> str | None:
     """Return the category of purchases to which a price limit is confined, or None for any other statement."""
-    return statement.value.category if isinstance(statement.value, PriceLimit) else None
+    return statement.value.category if statement.value.type == "price_limit" else None
 
 
 def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
