@@ -289,7 +289,12 @@ def _make_copier(profile: Profile) -> Callable[[str, Audience], ProfileEntry]:
     An unreleased source needs thousands at each step of a room. Each step decides anew which audience an entry has.
     """
     entries = profile.by_id
-    return cache(lambda id, audience: entries[id].replace(audience=audience))
+
+    @cache
+    def copy_entry(id: str, audience: Audience) -> ProfileEntry:
+        return entries[id].replace(audience=audience)
+
+    return copy_entry
 
 
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
