@@ -79,9 +79,9 @@ def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEn
                 yield shown
 
 
-def join_searches(texts: Sequence[str]) -> list[str]:
-    """Return texts of one kind, such as options or messages, as at most twelve searches."""
-    per_search = max(1, ceil(len(texts) / _MAX_SEARCHES_OF_A_KIND))
+def join_searches(texts: Sequence[str], limit: int = _MAX_SEARCHES_OF_A_KIND) -> list[str]:
+    """Return texts of one kind, such as options or messages, as at most `limit` searches."""
+    per_search = max(1, ceil(len(texts) / limit))
     return [", ".join(group) for group in batched(texts, per_search)]
 
 

@@ -69,7 +69,7 @@ class TwinMemory:
         self.selector = EntrySelector(self.fold, dependencies.memory_store, expand, self._list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self.retrieval = Retrieval(principal, dependencies)
-        self._consolidator = Consolidator(dependencies, self.fold)
+        self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected

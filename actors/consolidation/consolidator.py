@@ -8,25 +8,23 @@ import logging
 from collections.abc import Collection, Sequence
 from typing import Literal
 
-from actors.consolidation.batches import choose_batch
+from actors.consolidation.batches import SMALL_REQUEST_CHARS, choose_batch
 from actors.consolidation.job import CONSOLIDATE, Findings
 from actors.consolidation.lines import Line, list_lines, measure_lines
-from actors.dependencies import TwinDependencies
-from actors.matching.similarity import SimilarityService
 from actors.profile.filing import file_by_subject
 from actors.profile.fold import ProfileFold
+from actors.selection import EntrySelector
 from parley.errors import LlmError, LlmUnavailable
 from parley.events.twin import EntriesConsolidated, TwinEvent
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
-from parley.ports import ChatModel
+from parley.ports import ChatModel, Clock
 
 log = logging.getLogger(__name__)
 
 MAX_REQUEST_CHARS = 80_000  # about 20,000 tokens
 MANY_ENTRIES = 300
 _MIN_REQUEST_CHARS = 2_500
-_QUICK_REQUEST_CHARS = 20_000
 
 type StepResult = Literal["idle", "compared", "halved", "given_up"]
 """`idle`: nothing was due. `halved`: the request failed, and the next is smaller. `given_up`: even a small one failed.
@@ -38,10 +36,10 @@ Entries that were given up count as consolidated, so that they neither hold up r
 class Consolidator:
     """Decides when a person's pending entries are due, and compares them with the others."""
 
-    def __init__(self, dependencies: TwinDependencies, fold: ProfileFold) -> None:
+    def __init__(self, fold: ProfileFold, selector: EntrySelector, clock: Clock) -> None:
         self._fold = fold
-        self._clock = dependencies.clock
-        self._similarity = SimilarityService(dependencies.embedder)
+        self._selector = selector
+        self._clock = clock
         self._max_chars = MAX_REQUEST_CHARS
 
     def list_pending(self) -> set[str]:
@@ -74,10 +72,9 @@ class Consolidator:
 
         Raises:
             LlmUnavailable: Try again later.
-            RetrievalError: The same for the embedder.
         """
         pending = self.list_held() or self.list_pending()
-        batch = await choose_batch(list_lines(self._fold), pending, self._max_chars, self._similarity)
+        batch = await choose_batch(list_lines(self._fold), pending, self._max_chars, self._selector)
         covered = [line.id for line in batch.lines if line.is_new] or pending  # Those with credentials have no line.
         forgotten = self._fold.state.forgotten.difference(self._fold.state.links.disowned)  # while they were chosen
         lines = [line for line in batch.lines if line.id not in forgotten]
@@ -94,7 +91,7 @@ class Consolidator:
         try:
             findings = await CONSOLIDATE.run(model, lines)
         except LlmUnavailable:  # A slow model or a small budget may never allow a large request.
-            self._max_chars = max(self._max_chars // 2, _QUICK_REQUEST_CHARS)
+            self._max_chars = max(self._max_chars // 2, SMALL_REQUEST_CHARS)
             raise
         except LlmError as error:
             log.warning("entries could not be compared", extra={"error": type(error).__name__, "lines": len(lines)})

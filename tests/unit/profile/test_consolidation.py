@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from actors.consolidation.batches import SMALL_REQUEST_CHARS
 from actors.consolidation.consolidator import MANY_ENTRIES, MAX_REQUEST_CHARS
 from actors.profile.corrections import build_correction
 from actors.profile.disclosure import DisclosurePolicy
@@ -129,7 +130,23 @@ async def test_a_days_entries_cost_one_small_request_with_their_neighbours(ana: 
     assert await ana.memory.consolidate_next() == "compared"
     assert await ana.memory.consolidate_next() == "idle"
     assert "indoor karting" in ana.llm.requests[-1]
-    assert len(ana.llm.requests[-1].splitlines()) < 150
+    assert SMALL_REQUEST_CHARS * 0.9 < len(ana.llm.requests[-1]) <= SMALL_REQUEST_CHARS
+
+
+async def test_a_small_request_has_the_secrets_however_far_they_are(ana: Ana) -> None:
+    await ana.like("roulette", private=True, confidential=True, filed_under="money")
+    await ana.like(*list_hobbies(600), filed_under="leisure")
+    await ana.consolidate()
+    await ana.like("the casino with its tables and its bar", filed_under="leisure")
+    await ana.consolidate()
+
+    assert "roulette" in ana.llm.requests[-1]
+
+
+async def test_a_line_names_the_last_day_on_which_it_holds(ana: Ana) -> None:
+    await ana.like("karting", "chess", valid_until=datetime(2026, 3, 9, tzinfo=UTC))
+    await ana.consolidate()
+    assert "until Sunday 8 March" in ana.llm.requests[0]
 
 
 async def test_a_large_profile_is_read_in_parts_that_reach_across_categories(ana: Ana) -> None:
