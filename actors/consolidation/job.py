@@ -59,15 +59,19 @@ async def _consolidate_with_llm(model: ChatModel, lines: Sequence[Line]) -> Find
 
 
 def _read_links(answer: Consolidation, lines: dict[int, Line]) -> Iterator[EntriesLinked]:
-    """Yield one link for each pair of lines that exist, are in order, and include a new one."""
+    """Yield one link for each pair of lines that exist, are in order, and include a new one.
+
+    The repetition of a restricted line counts in either order, since it would otherwise be spoken.
+    """
     for pair in dict.fromkeys([*answer.ends, *answer.repeats]):
-        if pair.earlier not in lines or pair.later not in lines or pair.earlier >= pair.later:
+        if pair.earlier not in lines or pair.later not in lines or pair.earlier == pair.later:
             continue
 
-        earlier = lines[pair.earlier]
-        later = lines[pair.later]
-        if earlier.is_new or later.is_new:
-            relation = "repeats" if pair in answer.repeats else "ends"
+        earlier = lines[min(pair.earlier, pair.later)]
+        later = lines[max(pair.earlier, pair.later)]
+        relation = "repeats" if pair in answer.repeats else "ends"
+        repeats_restricted = relation == "repeats" and (earlier.is_restricted or later.is_restricted)
+        if (earlier.is_new or later.is_new) and (pair.earlier < pair.later or repeats_restricted):
             yield EntriesLinked(earlier=earlier.id, later=later.id, relation=relation)
 
 

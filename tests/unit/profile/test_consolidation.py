@@ -104,6 +104,15 @@ async def test_wrong_numbers_and_categories_do_not_cost_the_rest(ana: Ana) -> No
     assert len(ana.llm.requests) == 1
 
 
+async def test_a_repeated_secret_is_kept_although_its_numbers_are_swapped(ana: Ana) -> None:
+    await ana.like("casinos", audience="group", wording="I like casinos.", is_held=True)
+    await ana.like("roulette", private=True, confidential=True)
+    ana.llm.answer = lambda _: {"repeats": [{"earlier": 2, "later": 1}]}
+    await ana.consolidate()
+
+    assert not (await ana.load_policy()).list_sayable()
+
+
 async def test_credentials_are_not_shown_and_a_single_line_needs_no_request(ana: Ana) -> None:
     await ana.like("karting", "my password is hunter2!x")
     await ana.consolidate()
