@@ -296,7 +296,6 @@ class ProfileEditor:
             is_guest=is_guest,
             default_mode=self._dependencies.default_mode,
             releases_all=self._dependencies.releases_all,
-            has_llm=self._dependencies.model is not None,
             proposal=proposal,
             occasions=occasions,
         )

@@ -146,12 +146,7 @@ class Recorder:
 
         Others write a post's context and may read the result, so a post is extracted with only these.
         """
-        policy = DisclosurePolicy(
-            self._fold,
-            project or "",
-            default_mode=self._dependencies.default_mode,
-            has_llm=self._dependencies.model is not None,
-        )
+        policy = DisclosurePolicy(self._fold, project or "", default_mode=self._dependencies.default_mode)
         sayable = {entry.id for entry in policy.list_sayable()}
         known = [entry for entry in entries if not entry.private and (entry.id in sayable or policy.is_posted(entry))]
         return [entry for entry in known if entry.scope.project in (None, project)]

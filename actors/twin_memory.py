@@ -330,7 +330,7 @@ class TwinMemory:
         """Have the LLM, if any, link all pending entries to those that they repeat or end, whether due or not.
 
         Returns:
-            False if it failed to compare some of them.
+            False if it failed to compare some of them. The next call tries those again.
 
         Raises:
             LlmUnavailable: What was done stays, and the rest is still pending.
@@ -338,9 +338,10 @@ class TwinMemory:
         await self.catch_up()
         results: set[StepResult] = set()
         async with self._consolidation_lock:
+            self._consolidator.resume()
             while self._dependencies.model and self._consolidator.list_pending():
                 results.add(await self._compare_entries(self._dependencies.model))
-        return "given_up" not in results
+        return "postponed" not in results
 
     async def consolidate_next(self, transaction: str | None = None, *, more_to_come: bool = False) -> StepResult:
         """Take one step of `consolidate` if that is due.
@@ -366,7 +367,7 @@ class TwinMemory:
         return result
 
     async def has_held_entries(self) -> bool:
-        """Return whether entries that an LLM has imported have yet to be consolidated."""
+        """Return whether entries that an LLM has imported have yet to be consolidated, and are not postponed."""
         await self.catch_up()
         return bool(self._consolidator.list_held())
 

@@ -67,7 +67,7 @@ _WITHOUT_THE_PAGE = {
 _MAX_UNREAD_SHOWN = 10
 _MAX_ENTRIES_SHOWN = 30
 _CAUTIONS: dict[Caution, str] = {
-    "not_compared": "The LLM could not compare some entries with the others, so outdated ones may still count.",
+    "not_compared": "The LLM could not compare some entries. They vote, but are unspoken until a later import does.",
     "kept_strict": "An intolerance counts as a hard limit.",
     "unclear_author": "Statements that may be somebody else's were left out.",
     "unknown_date": "A text has no date, so times such as “next week” were not worked out. Begin it with its date.",

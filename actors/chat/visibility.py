@@ -70,6 +70,8 @@ class _View:
             self._hidden += [
                 entry for entry in entries if entry.private or entry.scope.project not in (None, *projects)
             ]
+            held = fold.state.projects.keys() & fold.state.consolidation.held
+            self._hidden += [entry for entry in entries if entry.id in held]
             secrets = [statement for statement in fold.statements.values() if statement.is_unread and statement.private]
 
         self._hidden_sources = SourceIndex(self._hidden)

@@ -6,6 +6,7 @@ so a crash can repeat a request but never its result.
 
 import logging
 from collections.abc import Collection, Sequence
+from datetime import timedelta
 from typing import Literal
 
 from actors.consolidation.batches import SMALL_REQUEST_CHARS, choose_batch
@@ -25,11 +26,13 @@ log = logging.getLogger(__name__)
 MAX_REQUEST_CHARS = 80_000  # about 20,000 tokens
 MANY_ENTRIES = 300
 _MIN_REQUEST_CHARS = 2_500
+MAX_FAILURES_IN_A_ROW = 15  # After so many, the fault is not that of a few entries.
+_RETRY_AFTER = timedelta(days=1)
 
-type StepResult = Literal["idle", "compared", "halved", "given_up"]
-"""`idle`: nothing was due. `halved`: the request failed, and the next is smaller. `given_up`: even a small one failed.
+type StepResult = Literal["idle", "compared", "halved", "postponed"]
+"""`idle`: nothing was due. `halved`: the request failed, and the next is smaller. `postponed`: even a small one failed.
 
-Entries that were given up count as consolidated, so that they neither hold up rooms nor stay unspoken.
+Nothing waits for postponed entries, and imported ones stay unspoken. They are due again after a day or a restart.
 """
 
 
@@ -41,14 +44,38 @@ class Consolidator:
         self._selector = selector
         self._clock = clock
         self._max_chars = MAX_REQUEST_CHARS
+        self._failures_in_a_row = 0
+        self._postponed: set[str] = set()
+        self._retry_at = clock.now()
 
     def list_pending(self) -> set[str]:
-        """Return the IDs of the entries that have yet to be consolidated."""
-        return self._fold.statements.keys() & self._fold.state.consolidation.pending
+        """Return the IDs of the entries that have yet to be consolidated, except postponed ones."""
+        return (self._fold.statements.keys() & self._fold.state.consolidation.pending) - self._list_postponed()
 
     def list_held(self) -> set[str]:
         """Return the IDs of the pending entries that an LLM has imported, and that are not spoken yet."""
-        return self._fold.statements.keys() & self._fold.state.consolidation.held
+        return self.list_pending() & self._fold.state.consolidation.held
+
+    def resume(self) -> None:
+        """Make the postponed entries pending again now."""
+        self._postponed = set()
+
+    def _list_postponed(self) -> set[str]:
+        """Return the IDs of the entries that are not to be tried again yet."""
+        return self._postponed if self._clock.now() < self._retry_at else set()
+
+    def _postpone(self, ids: Collection[str]) -> None:
+        """Leave these entries for later, or all if request after request has failed."""
+        if self._failures_in_a_row >= MAX_FAILURES_IN_A_ROW:
+            ids = self.list_pending()
+            self._failures_in_a_row = 0
+        if not self._list_postponed():
+            self._postponed = set()
+            self._retry_at = self._clock.now() + _RETRY_AFTER
+
+        self._postponed.update(ids)
+        if not self.list_pending():  # A small request would miss most of what the next entries repeat.
+            self._max_chars = MAX_REQUEST_CHARS
 
     def is_due(self, *, more_to_come: bool = False) -> bool:
         """Return whether to consolidate now. What the person has told their twin waits until its day is over.
@@ -84,7 +111,9 @@ class Consolidator:
             return "compared", self._build_events(covered, findings, only_files=batch.only_files)
         if measure_lines(lines) > _MIN_REQUEST_CHARS:
             return "halved", []
-        return "given_up", self._build_events(covered, Findings([], {}))
+
+        self._postpone(covered)
+        return "postponed", []
 
     async def _request(self, model: ChatModel, lines: Sequence[Line]) -> Findings | None:
         """Ask the LLM, and return None if it fails. A failure halves the next request, and a success doubles it."""
@@ -96,8 +125,10 @@ class Consolidator:
         except LlmError as error:
             log.warning("entries could not be compared", extra={"error": type(error).__name__, "lines": len(lines)})
             self._max_chars = max(measure_lines(lines) // 2, _MIN_REQUEST_CHARS)
+            self._failures_in_a_row += 1
             return None
 
+        self._failures_in_a_row = 0
         self._max_chars = min(self._max_chars * 2, MAX_REQUEST_CHARS)
         return findings
 

@@ -3,7 +3,7 @@
 from pydantic import BaseModel, Field
 
 from parley.events.base import Event
-from parley.events.twin import EntriesConsolidated, PreferenceStated
+from parley.events.twin import Corrected, EntriesConsolidated, PreferenceStated
 
 
 class ConsolidationState(BaseModel):
@@ -11,7 +11,7 @@ class ConsolidationState(BaseModel):
 
     Attributes:
         pending: The entries that have yet to be consolidated.
-        held: Those of them that are not spoken until then.
+        held: Those of them that are not spoken until then, or until their person chooses an audience.
         has_begun: Some entries have been consolidated since the last was held.
     """
 
@@ -27,6 +27,8 @@ class ConsolidationState(BaseModel):
                 if event.is_held or event.copy_of in self.held:
                     self.held.add(event_id)
                     self.has_begun = False
+            case Corrected(change="group" | "mediator", ids=[id, *_]):
+                self.held.discard(id)
             case EntriesConsolidated(categories=categories, only_files=False):
                 self.pending.difference_update(categories)
                 self.held.difference_update(categories)

@@ -79,7 +79,6 @@ class DisclosurePolicy:
         is_guest: bool = False,
         default_mode: SpeakingMode = "show_me_first",
         releases_all: bool = False,
-        has_llm: bool = False,
         proposal: RoomQuestion | None = None,
         occasions: Fits | None = None,
     ) -> None:
@@ -87,7 +86,7 @@ class DisclosurePolicy:
         self._sources = fold.state.sources
         self._releases_all = releases_all
         self._released: dict[str | None, bool] = {}  # by file, or by the ID of an entry with its own choice
-        self._held = frozenset(fold.state.consolidation.held if has_llm else ())
+        self._held = frozenset(fold.state.consolidation.held)
         self._proposal = proposal
         self._occasions = occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
@@ -206,9 +205,9 @@ class DisclosurePolicy:
         """Return the entries that hold and have exactly this audience here, oldest first, in any mode.
 
         Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text. One that may be outdated
-        is left out. So is one that an LLM has imported, until it is consolidated, unless it is a hard limit.
+        is left out. So is one that an LLM has imported, until it is consolidated, except an allergy or access need.
         """
-        ready = [entry for entry in self._standing if entry.value.is_hard or entry.id not in self._held]
+        ready = [entry for entry in self._standing if entry.is_vital or entry.id not in self._held]
         return self._select_heard(ready, audience)
 
     def _select_heard(self, standing: Sequence[ProfileEntry], audience: Audience) -> list[ProfileEntry]:

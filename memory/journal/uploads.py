@@ -30,8 +30,9 @@ _CAUTIONS: dict[Caution, str] = {
     ),
     "extractor_error": "Some passages could not be read for your profile.",
     "not_compared": (
-        "The LLM could not compare some entries with the rest of your profile. "
-        "Your twin uses them, so check for any that are outdated or private."
+        "During this import, the LLM could not compare some entries with the rest of your profile. "
+        "They count in your ballots. Your twin tries again later, and until then does not say them, "
+        "in case one repeats a secret."
     ),
 }
 

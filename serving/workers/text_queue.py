@@ -306,6 +306,7 @@ class QueueReader:
             await self._wait_for_further_files()
             batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)
         else:
+            await self._report_not_compared(await self._queue.list_unconsolidated())
             await self._queue.mark_consolidated()
             await self._queue.move("again", "offline")
             batch = await self._queue.list_file_texts(_OFFLINE_BATCH_CHARS, _OFFLINE_BATCH_CHARS)
@@ -339,11 +340,16 @@ class QueueReader:
                 await self._queue.mark_consolidated()
             return False
 
-        if result == "given_up" and files:
-            await self._adapters.documents.report_cautions(files[-1], frozenset({"not_compared"}))
+        if result == "postponed":
+            await self._report_not_compared(files)
         await self._queue.report_delay(None)
         await self._queue.schedule()
         return True
+
+    async def _report_not_compared(self, files: Sequence[QueuedFile]) -> None:
+        """Tell the person, on the newest of these files if any, that some entries stay unspoken for now."""
+        if files:
+            await self._adapters.documents.report_cautions(files[-1], frozenset({"not_compared"}))
 
     async def _report_outage[R](self, work: Awaitable[R]) -> R:
         """Await work. If it raises `LlmUnavailable`, also show on the unfinished files why they wait."""

@@ -337,6 +337,8 @@ async def test_an_import_that_cannot_be_consolidated_ends_with_a_warning(ana: Wr
     status = await ana.get_status(file)
     assert status.state == "ingested"
     assert "could not compare" in " ".join(status.list_warnings())
+    assert len(ana.twin.memory.fold.state.consolidation.held) == 2
+    assert not await ana.twin.memory.has_waiting_text()
 
 
 async def test_erasing_a_file_takes_only_its_own_entries_out_of_a_consolidation(ana: Writer) -> None:

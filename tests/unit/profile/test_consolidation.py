@@ -7,8 +7,10 @@ from typing import Any
 
 import pytest
 
+from actors.chat.retrieval import RetrievalRequest, Retrieved
+from actors.chat.visibility import build_request
 from actors.consolidation.batches import SMALL_REQUEST_CHARS
-from actors.consolidation.consolidator import MANY_ENTRIES, MAX_REQUEST_CHARS
+from actors.consolidation.consolidator import MANY_ENTRIES, MAX_FAILURES_IN_A_ROW, MAX_REQUEST_CHARS
 from actors.profile.corrections import build_correction
 from actors.profile.disclosure import DisclosurePolicy
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
@@ -60,13 +62,13 @@ class Ana(VolatileTwin):
         super().__init__(Author(uid="ana", name="Ana"), WordsEmbedder(), self.time, self.llm)
         self.memory = self.twin.memory
 
-    async def like(self, *subjects: str, is_held: bool = False, **fields: Any) -> list[str]:
+    async def like(self, *subjects: str, is_held: bool = False, project: str | None = None, **fields: Any) -> list[str]:
         events = []
         for subject in subjects:
             at = self.tick()
             value = Preference(subject=subject, score=1)
             statement = Statement(value=value, quote=subject, origin="llm", stated_at=at, valid_from=at, **fields)
-            stated = PreferenceStated(statement=statement, is_held=is_held)
+            stated = PreferenceStated(statement=statement, is_held=is_held, project=project)
             events.append(NewEvent(stream="twin/ana", key=new_transaction(), occurred_at=at, event=stated))
         await self.append(events)
         return [str(new.id) for new in events]
@@ -195,12 +197,10 @@ async def test_imported_entries_vote_at_once_and_are_spoken_once_consolidated(an
         await ana.upload(DIARY)
 
     policy = await ana.load_policy()
-    offline = DisclosurePolicy(ana.memory.fold, PROJECT.id, releases_all=True)
     assert "chess" not in ana.llm.extractions[0]
     assert len(policy.profile.current) == 3
     assert [entry.wording for entry in policy.list_sayable()] == ["I like chess."]
     assert [entry.wording for entry in policy.list_entries("mediator")] == ["I am allergic to celery."]
-    assert len(offline.list_entries("group")) == 2
 
     ana.llm.answer = lambda _: {}
     await ana.upload(DIARY)
@@ -225,9 +225,42 @@ async def test_a_request_that_is_too_large_is_halved(ana: Ana) -> None:
     assert sum(request.count(". *") for request in ana.llm.requests if len(request) <= 6000) == 200
 
 
-async def test_a_lasting_failure_is_reported_and_does_not_mute_the_twin(ana: Ana) -> None:
-    await ana.like(*list_hobbies(100))
+async def test_what_cannot_be_compared_votes_and_stays_unspoken_until_a_later_import(ana: Ana) -> None:
     ana.llm.answer = lambda _: LlmRefusal("no")
-
     assert await ana.upload(DIARY) == {"not_compared"}
-    assert [entry.wording for entry in (await ana.load_policy()).list_sayable()] == ["I love karting."]
+
+    policy = await ana.load_policy()
+    assert len(policy.profile.current) == 2
+    assert not policy.list_sayable()
+
+    ana.llm.answer = lambda _: {}
+    await ana.upload("I love chess.")
+    assert len((await ana.load_policy()).list_sayable()) == 2
+
+
+async def test_a_lasting_failure_costs_few_requests_and_is_tried_again_the_next_day(ana: Ana) -> None:
+    await ana.like(*list_hobbies(300), is_held=True, filed_under="leisure")
+    ana.llm.answer = lambda _: LlmRefusal("no")
+    await ana.consolidate()
+    assert len(ana.llm.requests) == MAX_FAILURES_IN_A_ROW
+    assert await ana.memory.consolidate_next() == "idle"
+
+    ana.llm.answer = lambda _: {}
+    ana.time.advance(timedelta(days=1))
+    await ana.memory.consolidate_next()
+    assert not ana.memory.fold.state.consolidation.held
+
+
+async def test_a_guest_hears_of_a_shared_entry_only_once_it_is_consolidated(ana: Ana) -> None:
+    await ana.like("chess", audience="group", is_held=True, project="club")
+    search = RetrievalRequest("What does she like?", "chat", "1", "bo", frozenset(["club"]))
+    assert not build_request(search, Retrieved(), ana.memory.fold, NOW).profile.entries
+
+    await ana.consolidate()
+    assert build_request(search, Retrieved(), ana.memory.fold, NOW).profile.entries
+
+
+async def test_a_held_entry_is_spoken_if_its_person_gives_it_to_the_group(ana: Ana) -> None:
+    ids = await ana.like("chess", audience="group", wording="I like chess.", is_held=True)
+    await ana.append(build_correction(ana.memory.fold, ids, "group", "key", ana.tick()))
+    assert [entry.id for entry in (await ana.load_policy()).list_sayable()] == ids
