@@ -6,6 +6,7 @@
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import datetime
+from itertools import product
 
 from pydantic import BaseModel, Field
 
@@ -22,12 +23,14 @@ class LinkState(BaseModel):
     Attributes:
         found: What an LLM has found, unchecked and oldest first.
         answers: Whether the person lets a link hold, by the IDs of the entry that it changes and of the other.
+        answered: The entries that those answers name, by ID, even if a newer file has replaced them.
         disowned: The entries of which they said "not me", by ID. A link can still name one.
         audience_chosen_at: When they last gave each entry to the group or the mediator.
     """
 
     found: list[EntriesLinked] = Field(default_factory=list)
     answers: dict[tuple[str, str], bool] = Field(default_factory=dict)
+    answered: dict[str, Statement] = Field(default_factory=dict)
     disowned: dict[str, Statement] = Field(default_factory=dict)
     audience_chosen_at: dict[str, datetime] = Field(default_factory=dict)
 
@@ -39,6 +42,7 @@ class LinkState(BaseModel):
                 return event.earlier, event.later
             case LinkAnswered():
                 self.answers[event.entry, event.other] = event.holds
+                self.answered |= {id: statements[id] for id in (event.entry, event.other) if id in statements}
                 return event.entry, event.other
             case Corrected(change="not_me"):
                 correction = Correction(change="not_me", at=stored.occurred_at)
@@ -58,6 +62,29 @@ class LinkState(BaseModel):
     def list_between(self, statements: Mapping[str, Statement]) -> list[EntriesLinked]:
         """Return the links of which both entries are among these, oldest first."""
         return [link for link in self.found if link.earlier in statements and link.later in statements]
+
+    def find_answers(self, statements: Mapping[str, Statement]) -> dict[tuple[str, str], bool]:
+        """Return the `answers` about these statements. An answer also holds for the same sentences in another file."""
+        found: dict[tuple[str, str], bool] = {}
+        for (entry, other), holds in self.answers.items():
+            entries = self._list_copies(entry, statements, is_exact=holds)
+            others = self._list_copies(other, statements, is_exact=False)
+            found |= {pair: self.answers.get(pair, holds) for pair in product(entries, others)}
+        return found
+
+    def _list_copies(self, id: str, statements: Mapping[str, Statement], *, is_exact: bool) -> list[str]:
+        """Return which of the statements are an answered entry, or read its sentence again in another file.
+
+        An LLM may word the second reading differently. That counts unless the match `is_exact`, as to end a limit.
+        """
+        own = [id] if id in statements else []
+        original = self.answered.get(id)
+        if original is None:
+            return own
+
+        reread = [key for key, new in statements.items() if new.quote == original.quote and new.file != original.file]
+        same = [key for key in reread if identify_claim(statements[key]) == identify_claim(original)]
+        return own + (same if same or is_exact else reread)
 
     def list_linked_keys(self, statements: Mapping[str, Statement]) -> list[tuple[str, str]]:
         """Return the two keys of each link between these statements, or with a disowned one."""

@@ -35,7 +35,7 @@ class _Views:
         self._now = now
 
         found = links.list_between(self._entries)
-        answers = {pair: holds for pair, holds in links.answers.items() if self._entries.keys() >= set(pair)}
+        answers = links.find_answers(self._entries)
         undone = [pair for pair, holds in answers.items() if not holds]
         repetitions = [(link.earlier, link.later) for link in found if link.relation == "repeats"]
         endings = [(link.earlier, link.later) for link in found if link.relation == "ends"]

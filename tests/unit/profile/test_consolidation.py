@@ -88,6 +88,11 @@ async def ana() -> Ana:
     return await Ana().activate()
 
 
+async def copy_events(twin: VolatileTwin) -> list[NewEvent]:
+    events = await twin.journal.read_all("twin/ana")
+    return [NewEvent(stream=old.stream, key=old.key, occurred_at=old.occurred_at, event=old.event) for old in events]
+
+
 def list_hobbies(count: int, first: int = 0) -> list[str]:
     return [f"hobby{number} with its club{number} and its gear{number}" for number in range(first, first + count)]
 
@@ -129,6 +134,21 @@ async def test_a_disowned_entry_does_not_return_in_other_words(ana: Ana) -> None
 
     assert ana.llm.requests[0].count(". !") == 1
     assert not ana.memory.fold.profile.current
+
+
+async def test_a_forgotten_entry_and_its_repetition_do_not_return_with_a_newer_file(ana: Ana) -> None:
+    diary = "I love karting.\n\nI love motor sport."
+    ana.llm.answer = lambda _: {"repeats": [{"earlier": 1, "later": 2}]}
+    await ana.upload(diary)
+
+    offline = await VolatileTwin(ana.person, WordsEmbedder(), ana.time).activate()
+    await offline.append(await copy_events(ana))
+    await offline.chat("Forget that I love motor sport.")
+    await ana.append(await copy_events(offline))
+
+    ana.llm.answer = lambda _: {}
+    await ana.upload(f"{diary}\n\nI really love karting.\n\nI love chess.")
+    assert [entry.quote for entry in ana.memory.fold.profile.entries] == ["I love chess."]
 
 
 async def test_a_days_entries_cost_one_small_request_with_their_neighbours(ana: Ana) -> None:

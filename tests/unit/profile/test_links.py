@@ -212,6 +212,28 @@ def test_an_undone_link_is_not_made_again_by_any_route(relation: str) -> None:
     assert life.list_used() == ["coffee", "chai"]
 
 
+@pytest.mark.parametrize(
+    ("value", "reread", "holds", "used"),
+    [
+        (like("coffee"), like("coffee"), False, ["old", "new"]),
+        (like("coffee"), like("drinking coffee"), False, ["old", "new"]),
+        (BUDGET, BUDGET, True, ["new"]),
+        (BUDGET, PEANUTS, True, ["old", "new"]),
+    ],
+)
+def test_an_answer_outlasts_a_newer_version_of_its_file(value: Any, reread: Any, holds: bool, used: list[str]) -> None:
+    life = Life()
+    life.say("old", 0, value=value, span={"document": "a" * 64, "start": 0, "end": 3})
+    life.say("new", 1)
+    life.link("new", "ends", "old")
+    life.answer("old", "new", holds=holds)
+
+    life.add(Retracted(ids=[life.ids["old"]], sha256="b" * 64))
+    life.say("old", 0, value=reread, span={"document": "b" * 64, "start": 0, "end": 3})
+    life.link("new", "ends", "old")
+    assert life.list_used() == used
+
+
 def test_confirming_an_ended_entry_undoes_its_link() -> None:
     life = Life("coffee", "tea")
     life.link("tea", "ends", "coffee")
