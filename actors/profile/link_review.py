@@ -27,8 +27,8 @@ _DONE: dict[LinkEffect, str] = {
     "withdrawn": "{entry} no longer counts, because you took back {other}.",
 }
 _ASKED: dict[LinkEffect, str] = {
-    "ended": "End {entry}? You wrote {other}.",
-    "narrowed": "Make an exception to {entry}? You wrote {other}.",
+    "ended": "End {entry}? It comes from {source}. Later you wrote {other}.",
+    "narrowed": "Make an exception to {entry}? It comes from {source}. You also wrote {other}.",
     "withdrawn": "Stop using {entry}? You took back {other}.",
 }
 
@@ -64,14 +64,19 @@ def list_links(profile: Profile) -> list[EntryLink]:
 
 def _describe_link(link: CheckedLink, entry: ProfileEntry, other: ProfileEntry | None, profile: Profile) -> str:
     """Say what a link does, or ask whether it may. The `other` entry is quoted, unless the person has removed it."""
-    cause = "an entry that said the same"
-    if other:
-        written = other.stated_at.astimezone(ZoneInfo(profile.timezone))
-        date = f"{written.day} {written:%B %Y}" if other.is_dated else "undated"
-        cause = f"“{shorten(other.quote, _MAX_QUOTE_CHARS, placeholder='…')}” ({date})"
-
     templates = _ASKED if link.waits else _DONE
-    return templates[link.effect].format(entry=f"“{describe_entry(entry, profile)}”", other=cause)
+    return templates[link.effect].format(
+        entry=f"“{describe_entry(entry, profile)}”",
+        source=_quote(entry, profile),
+        other=_quote(other, profile) if other else "an entry that said the same",
+    )
+
+
+def _quote(entry: ProfileEntry, profile: Profile) -> str:
+    """Return the person's words behind an entry, and their date."""
+    written = entry.stated_at.astimezone(ZoneInfo(profile.timezone))
+    date = f"{written.day} {written:%B %Y}" if entry.is_dated else "undated"
+    return f"“{shorten(entry.quote, _MAX_QUOTE_CHARS, placeholder='…')}” ({date})"
 
 
 def ask_about_links(profile: Profile) -> list[Question]:

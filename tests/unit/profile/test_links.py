@@ -326,6 +326,11 @@ def test_an_unclear_answer_settles_nothing(changed: Life, answer: str) -> None:
         read_answer(changed.fold.profile, question.id, answer)
 
 
+def test_the_question_quotes_and_dates_both_sides(changed: Life) -> None:
+    [question] = ask_about_links(changed.fold.profile)
+    assert "It comes from “budget” (1 January 2026). Later you wrote “feasts” (3 January 2026)." in question.text
+
+
 def test_nobody_agrees_to_a_list_that_has_changed(changed: Life) -> None:
     [question] = ask_about_links(changed.fold.profile)
     changed.answer("budget", "feasts", holds=False)
