@@ -71,6 +71,7 @@ export async function inboxView({ me }) {
   const waiting = h(".stack.questions", { "aria-live": "polite" });
   const list = h("ul.rows");
   const more = actions();
+  const nothing = h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here.");
   /** @type {Map<number, Api.NotificationOut>} By ID, since a new notification shifts the pages. */
   const loaded = new Map();
   /** @type {Api.Question[]} */
@@ -97,6 +98,7 @@ export async function inboxView({ me }) {
   // The page does not wait for these, since a conflict may need an LLM.
   get("/people/{uid}/questions", { uid: me.uid }).then((found) => {
     questions = found;
+    if (found.length) nothing.remove();
     fill(
       waiting,
       questions.map((question) => renderQuestion(question, () => navigate())),
@@ -113,12 +115,6 @@ export async function inboxView({ me }) {
         button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
     ),
     waiting,
-    h(
-      ".columns",
-      newest
-        ? h(".stack", list, more)
-        : h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here."),
-      settings,
-    ),
+    h(".columns", newest ? h(".stack", list, more) : nothing, settings),
   ];
 }

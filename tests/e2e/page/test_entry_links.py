@@ -43,6 +43,7 @@ def test_a_person_agrees_to_one_change_and_undoes_it(server: RunningServer, clie
 
     tab.open_as(uid, f"{server.url}/#/inbox")
     tab.page.get_by_role("checkbox", name="vegan").check()
+    assert tab.page.get_by_text("Nothing yet").count() == 0
     tab.check_layout("changes")
     tab.press("Save", tab.page.get_by_role("group", name="Has this changed?"))
     tab.expect_text("Answer submitted.")
