@@ -202,7 +202,7 @@ class VolatileTwin:
         for text in texts:
             file = list(uploads).index(text.sha256)
             is_description = uploads[text.sha256].is_description
-            sources.append(text.source.replace(is_imported=True, file=file, is_description=is_description))
+            sources.append(text.source.mark_imported(now).replace(file=file, is_description=is_description))
 
         profile = await self.twin.memory.profile()
         extraction = await self._extractor.extract(sources, self.person, profile.current)

@@ -203,7 +203,7 @@ def _render_date(source: SourceText, zone: ZoneInfo) -> str:
     at = source.written_at.astimezone(zone)
     if source.dated_by == "upload":
         return f' written="unknown" uploaded="{at:%Y-%m}"'
-    if source.dated_by == "message" and not source.is_imported:
+    if source.dated_by == "message" and (source.is_recent or not source.is_imported):
         return f' written="{at:%a %Y-%m-%d %H:%M}"'
     return f' written="{at:%a %Y-%m-%d}"'
 

@@ -1,6 +1,7 @@
 """The extraction interface: text in, typed statements out. Implemented in `ingestion.extraction`."""
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Literal, Protocol
 
 from pydantic import AwareDatetime, Field
@@ -50,6 +51,7 @@ class SourceText(Value):
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
         is_imported: It is from a file. An LLM reads it without the profile, and its entries are consolidated later.
+        is_recent: It was imported within a day of being written, so that "in two hours" can still matter.
         ahead_of_history: Older texts are read later, so offline rules keep a denial that ends nothing yet.
         states_nothing: An LLM has read it and found no statement, so it is extracted only if it names an allergy.
         file: The number of its file, if several are read together. Each must keep its statements without the others.
@@ -70,9 +72,14 @@ class SourceText(Value):
     to_twin: bool = False
     to_assistant: bool = False
     is_imported: bool = False
+    is_recent: bool = False
     ahead_of_history: bool = False
     states_nothing: bool = False
     file: int = 0
+
+    def mark_imported(self, now: datetime) -> "SourceText":
+        """Return it as a text from a file that is read `now`."""
+        return self.replace(is_imported=True, is_recent=now - self.written_at < timedelta(days=1))
 
     @property
     def own_text(self) -> str:

@@ -135,7 +135,9 @@ class FileReader:
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
             number = numbers.setdefault(text.sha256, len(numbers))
-            yield source.replace(is_imported=True, file=number, project=text.stored.event.project)
+            yield source.mark_imported(self._adapters.clock.now()).replace(
+                file=number, project=text.stored.event.project
+            )
 
     def _fold_entries(self, _: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
         """Return the current entries that these events give."""

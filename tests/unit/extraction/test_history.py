@@ -19,6 +19,14 @@ async def test_history_states_each_date_once() -> None:
     assert ["written=" in line for line in model.prompts[0].splitlines()[1:]] == [True, False, True]
 
 
+async def test_only_a_recent_message_has_its_time_of_day() -> None:
+    model = ScriptedExtraction()
+    times = [datetime(2026, 5, day, 9, 30, tzinfo=UTC) for day in (1, 3)]
+    texts = [SourceText(text="Away for two hours.", written_at=at).mark_imported(times[-1]) for at in times]
+    await extract_batches(model, texts, Author(uid="ana", name="Ana"))
+    assert ["09:30" in line for line in model.prompts[0].splitlines()[1:]] == [False, True]
+
+
 @pytest.mark.parametrize(
     ("previous", "text", "is_kept"),
     [("I'm vegan", "me too", True), ("Tea?", CONSTRAINT, True), ("Home now", CONSTRAINT, False)],
