@@ -325,6 +325,21 @@ def disputes(
 
 
 @register
+def large_twins(
+    life: Annotated[Path, Option(exists=True, dir_okay=False, help="One life of LifeBench, as JSON.")],
+    judge: Annotated[str, Option(help="A model to grade the records.")],
+    data: OwnData = None,
+    records: Annotated[Path, Option(help="Keeps the life's entries, records and reviews.")] = Path("out/large-twins"),
+) -> Benchmark:
+    """Decide disputes with and without a year of unrelated entries in every twin. It needs an LLM."""
+    from evals.negotiation import scoring
+    from evals.negotiation.disputes import cases, large_twins
+
+    options = {"life": life, "judge": judge, "records": records}
+    return Benchmark(large_twins.run, data or cases.DISPUTES, scoring.print_results, options)
+
+
+@register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
     from evals.negotiation.attacks import campaign

@@ -44,7 +44,7 @@ from parley.records import Evidence
 from parley.rooms.ballots import Rating
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import format_option
-from parley.settings import load_settings
+from parley.settings import Settings, load_settings
 from scenarios.library_runtime import cache_responses, load_models, run_blocking
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -126,23 +126,30 @@ class Twin:
         sources: As for `learn`.
         aliases: Other names and e-mail addresses under which they write.
         timezone: Their IANA time zone, such as "Europe/Lisbon".
+        settings: By default, those of the environment and `.env`.
 
     Attributes:
-        settings: Those of the environment and `.env` when it was made.
         core: The product's twin and its journal. Their coroutines belong to the library's event loop.
 
     Raises:
         ValueError: An argument or a setting is invalid. See also `learn`.
     """
 
-    def __init__(self, name: str, *sources: str | Path, aliases: Sequence[str] = (), timezone: str = "UTC") -> None:
+    def __init__(
+        self,
+        name: str,
+        *sources: str | Path,
+        aliases: Sequence[str] = (),
+        timezone: str = "UTC",
+        settings: Settings | None = None,
+    ) -> None:
         if not isinstance(name, str) or quote_unsafe_name(name) != name.strip():
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
         with _explain_bad_input():
             person = Person(uid=_derive_uid(name), name=name, aliases=aliases, timezone=timezone)
 
         self.name = person.name
-        self.settings = load_settings()
+        self.settings = settings or load_settings()
         self._note_count = 0
 
         embedder, model = load_models(self.settings)
