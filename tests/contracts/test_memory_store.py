@@ -249,3 +249,11 @@ async def test_earlier_questions_take_no_place_unless_wanted(memory_store: Mem0S
     await memory_store.write("ana", [make_memory("q", question, is_question=True), make_memory("a", answer)])
     assert texts(await memory_store.search("ana", question, limit=1)) == [question]
     assert texts(await memory_store.search("ana", question, limit=1, questions=False)) == [answer]
+
+
+async def test_a_search_can_be_confined_to_one_source(memory_store: Mem0Store) -> None:
+    memories = [make_memory("text", "Where is the tent?"), make_memory("entry", "I like camping.", source="preference")]
+    await memory_store.write("ana", memories)
+    assert texts(await memory_store.search("ana", "Where is the tent?", limit=1, source="preference")) == [
+        "I like camping."
+    ]
