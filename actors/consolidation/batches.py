@@ -7,7 +7,7 @@ is read by category. Mem0 only adds lines from elsewhere, and cuts down what is 
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
-from actors.consolidation.lines import Line, measure_lines
+from actors.consolidation.lines import EntryLine, measure_lines
 from actors.selection import EntrySelector, join_searches, sort_by_ranking
 from parley.iterables import interleave, take_within
 
@@ -21,12 +21,12 @@ _NEW_SHARE = 0.3  # of a request that cannot hold their whole category
 class Batch(NamedTuple):
     """The `lines` of a request, oldest first. If it `only_files` them, they are compared by category afterwards."""
 
-    lines: list[Line]
+    lines: list[EntryLine]
     only_files: bool = False
 
 
 async def choose_batch(
-    lines: Sequence[Line], pending: Collection[str], max_chars: int, selector: EntrySelector
+    lines: Sequence[EntryLine], pending: Collection[str], max_chars: int, selector: EntrySelector
 ) -> Batch:
     """Choose some lines with `pending` IDs, marked as new, and others to compare them with."""
     new = [line for line in lines if line.id in pending]
@@ -49,7 +49,7 @@ async def choose_batch(
     return Batch(_mark_lines(lines, new, _add_neighbours(new, list(others.values()), budget)))
 
 
-def _add_neighbours(new: Sequence[Line], nearest: Sequence[Line], max_chars: int) -> list[Line]:
+def _add_neighbours(new: Sequence[EntryLine], nearest: Sequence[EntryLine], max_chars: int) -> list[EntryLine]:
     """Return the `new` lines, then the `nearest` of their categories, and then some from elsewhere.
 
     Every other one of those is restricted, however far it is: to miss its repetition would give it away.
@@ -63,24 +63,24 @@ def _add_neighbours(new: Sequence[Line], nearest: Sequence[Line], max_chars: int
     return _take_first([*chosen, *elsewhere], min(max_chars, measure_lines(chosen) + SMALL_REQUEST_CHARS))
 
 
-def _select_related(lines: Sequence[Line], new: Iterable[Line]) -> list[Line]:
+def _select_related(lines: Sequence[EntryLine], new: Iterable[EntryLine]) -> list[EntryLine]:
     """Return the lines that have the category of a `new` one."""
     categories = {line.category for line in new}
     return [line for line in lines if line.category in categories]
 
 
-def _take_first(lines: Sequence[Line], max_chars: float) -> list[Line]:
+def _take_first(lines: Sequence[EntryLine], max_chars: float) -> list[EntryLine]:
     """Return the first lines that fit `max_chars` together, and at least one."""
     return take_within(lines, lambda line: line.size, max_chars) or [lines[0]]
 
 
-def _leave_out(lines: Sequence[Line], unwanted: Iterable[Line]) -> list[Line]:
+def _leave_out(lines: Sequence[EntryLine], unwanted: Iterable[EntryLine]) -> list[EntryLine]:
     """Return the lines without the `unwanted` ones."""
     ids = {line.id for line in unwanted}
     return [line for line in lines if line.id not in ids]
 
 
-def _mark_lines(lines: Sequence[Line], new: Iterable[Line], compared: Iterable[Line]) -> list[Line]:
+def _mark_lines(lines: Sequence[EntryLine], new: Iterable[EntryLine], compared: Iterable[EntryLine]) -> list[EntryLine]:
     """Return the `new` lines, marked as such, and the `compared` ones, in the order of `lines`."""
     new_ids = {line.id for line in new}
     shown = new_ids.union(line.id for line in compared)

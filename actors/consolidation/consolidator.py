@@ -10,8 +10,8 @@ from datetime import timedelta
 from typing import Literal
 
 from actors.consolidation.batches import SMALL_REQUEST_CHARS, choose_batch
-from actors.consolidation.job import CONSOLIDATE, Findings
-from actors.consolidation.lines import Line, list_lines, measure_lines
+from actors.consolidation.job import CONSOLIDATE, FoundLinks
+from actors.consolidation.lines import EntryLine, list_lines, measure_lines
 from actors.profile.filing import file_by_subject
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
@@ -106,7 +106,7 @@ class Consolidator:
         forgotten = self._fold.state.forgotten.difference(self._fold.state.links.disowned)  # while they were chosen
         lines = [line for line in batch.lines if line.id not in forgotten]
 
-        findings = await self._request(model, lines) if len(lines) > 1 else Findings([], {})
+        findings = await self._request(model, lines) if len(lines) > 1 else FoundLinks([], {})
         if findings is not None:
             return "compared", self._build_events(covered, findings, only_files=batch.only_files)
         if measure_lines(lines) > _MIN_REQUEST_CHARS:
@@ -115,7 +115,7 @@ class Consolidator:
         self._postpone(covered)
         return "postponed", []
 
-    async def _request(self, model: ChatModel, lines: Sequence[Line]) -> Findings | None:
+    async def _request(self, model: ChatModel, lines: Sequence[EntryLine]) -> FoundLinks | None:
         """Ask the LLM, and return None if it fails. A failure halves the next request, and a success doubles it."""
         try:
             findings = await CONSOLIDATE.run(model, lines)
@@ -133,7 +133,7 @@ class Consolidator:
         return findings
 
     def _build_events(
-        self, covered: Collection[str], findings: Findings, *, only_files: bool = False
+        self, covered: Collection[str], findings: FoundLinks, *, only_files: bool = False
     ) -> list[NewEvent]:
         """Build the events of the links, and the one that files the `covered` entries that are still there.
 

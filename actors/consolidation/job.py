@@ -6,7 +6,7 @@ The docstrings of the response's models are part of the prompt.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from actors.consolidation.lines import Line
+from actors.consolidation.lines import EntryLine
 from actors.consolidation.prompts import CONSOLIDATION_PROMPT
 from parley.events.twin import EntriesLinked
 from parley.llm.answers import ask, compose_prompt
@@ -38,14 +38,14 @@ class Consolidation(Value):
     categories: tuple[FiledLines, ...] = ()
 
 
-class Findings(NamedTuple):
+class FoundLinks(NamedTuple):
     """The `links` that an LLM has found, and the `categories` that it gave to entries, by ID."""
 
     links: list[EntriesLinked]
     categories: dict[str, EntryCategory]
 
 
-async def _consolidate_with_llm(model: ChatModel, lines: Sequence[Line]) -> Findings:
+async def _consolidate_with_llm(model: ChatModel, lines: Sequence[EntryLine]) -> FoundLinks:
     """Ask how the lines, oldest first, relate. A wrong number or category is left out, and the rest counts."""
     numbered = dict(enumerate(lines, 1))
     request = "\n".join(line.render(number) for number, line in numbered.items())
@@ -55,10 +55,10 @@ async def _consolidate_with_llm(model: ChatModel, lines: Sequence[Line]) -> Find
     for filed in answer.categories:
         if category := parse_category(filed.category):
             categories |= {numbered[number].id: category for number in filed.lines if number in numbered}
-    return Findings(list(_read_links(answer, numbered)), categories)
+    return FoundLinks(list(_read_links(answer, numbered)), categories)
 
 
-def _read_links(answer: Consolidation, lines: dict[int, Line]) -> Iterator[EntriesLinked]:
+def _read_links(answer: Consolidation, lines: dict[int, EntryLine]) -> Iterator[EntriesLinked]:
     """Yield one link for each pair of lines that exist, are in order, and include a new one.
 
     The repetition of a restricted line counts in either order, since it would otherwise be spoken.

@@ -13,7 +13,7 @@ from parley.text.credentials import has_credentials
 _NUMBER_CHARS = 8
 
 
-class Line(NamedTuple):
+class EntryLine(NamedTuple):
     """An entry as the LLM reads it.
 
     Attributes:
@@ -48,7 +48,7 @@ class Line(NamedTuple):
         return f"{number}. {shown}{self.text}"
 
 
-def list_lines(fold: ProfileFold) -> list[Line]:
+def list_lines(fold: ProfileFold) -> list[EntryLine]:
     """Return a line for each entry, also an ended, unused or disowned one, oldest first. Credentials are left out."""
     statements = fold.state.links.disowned | fold.state.statements
     entries = [*fold.state.links.list_disowned(), *fold.profile.entries]
@@ -59,10 +59,10 @@ def list_lines(fold: ProfileFold) -> list[Line]:
         if statement.private and has_credentials(f"{statement.quote}\n{statement.key}"):
             continue
         text = " ".join(write_line(entry, fold.profile).split())
-        lines.append(Line(entry.id, statement, entry.category, statement.value.describe(), text))
+        lines.append(EntryLine(entry.id, statement, entry.category, statement.value.describe(), text))
     return lines
 
 
-def measure_lines(lines: Iterable[Line]) -> int:
+def measure_lines(lines: Iterable[EntryLine]) -> int:
     """Return the characters that lines take in a request."""
     return sum(line.size for line in lines)
