@@ -21,6 +21,7 @@ from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
 from memory.retrieval.query import has_name, strip_names, to_first_person
 from parley.errors import RetrievalError
+from parley.events.base import is_event_id
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import Retracted
@@ -323,7 +324,7 @@ class Retrieval:
         projects = await self._list_projects(request)
 
         texts = [found.register(memory) for memory in await self._load_cited_memories(request)]
-        shared_ids = [cited.id for cited in request.cited if cited.source == "context" and ":" not in cited.id]
+        shared_ids = [cited.id for cited in request.cited if cited.source == "context" and is_event_id(cited.id)]
         for project in projects:
             texts += await self.shared.load_texts(project, shared_ids)
         found.evidence = list({text.id: text for text in (*texts, *found.evidence)}.values())

@@ -1,16 +1,24 @@
 """The base class of journal events."""
 
+import re
 from typing import Annotated, Literal
 
 from pydantic import Field
 
 from parley.records import Value
 
-EventId = Annotated[str, Field(pattern="^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$")]
+_EVENT_ID = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+
+EventId = Annotated[str, Field(pattern=_EVENT_ID)]
 """The journal ID of an event."""
 
 ByteRange = tuple[int, int]
 """The UTF-8 bytes [start, end) of a text."""
+
+
+def is_event_id(id: str) -> bool:
+    """Return whether the ID of some evidence is that of a whole event, unlike a passage's or a project's."""
+    return re.fullmatch(_EVENT_ID, id) is not None
 
 
 class Event(Value):
