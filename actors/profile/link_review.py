@@ -1,5 +1,6 @@
 """Put the links between entries in words, and ask their person about those that need agreement."""
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 from textwrap import shorten
 from typing import override
@@ -86,8 +87,8 @@ def ask_about_links(profile: Profile) -> list[Question]:
         return []
 
     parts = [
-        QuestionPart(issue="", candidate=str(number), label=link.text, evidence=(link.entry, link.other))
-        for number, link in enumerate(waiting, 1)
+        QuestionPart(issue="", candidate=number, label=link.text, evidence=(link.entry, link.other))
+        for number, (link, *_) in _number_changes(waiting).items()
     ]
     lines = ["These limits or confirmed entries may be out of date. They hold until you agree to a change."]
     lines += [f"{part.candidate}. {part.label}" for part in parts]
@@ -108,7 +109,9 @@ def ask_about_links(profile: Profile) -> list[Question]:
 
 
 def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswered]:
-    """Turn an answer to the question with this ID into one for each link that waits.
+    """Turn an answer to the question with this ID into answers about the links that wait.
+
+    Agreement covers only the link that was shown. Keeping an entry rejects all, so that the next is not asked about.
 
     Raises:
         RequestError: 409 if other links wait by now, 422 if the question does not take that answer.
@@ -117,13 +120,29 @@ def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswer
     if question != _identify_question(waiting):
         raise RequestError("That question is settled, or has changed since you read it.", 409, "Load your inbox again.")
 
-    numbered = {str(number): link for number, link in enumerate(waiting, 1)}
+    numbered = _number_changes(waiting)
     wholesale: dict[str, Collection[str]] = {AGREE: numbered, KEEP: ()}
     agreed = wholesale.get(answer, [number.strip() for number in answer.split(",")])
     if any(number not in numbered for number in agreed):
-        advice = f"Give {AGREE!r}, {KEEP!r}, or numbers up to {len(waiting)}, separated by commas."
+        advice = f"Give {AGREE!r}, {KEEP!r}, or numbers up to {len(numbered)}, separated by commas."
         raise RequestError("This question does not take that answer.", 422, advice)
-    return [link.answer(holds=number in agreed) for number, link in numbered.items()]
+
+    answers: list[LinkAnswered] = []
+    for number, links in numbered.items():
+        if number in agreed:
+            answers.append(links[0].answer(holds=True))
+        else:
+            answers += [link.answer(holds=False) for link in links]
+    return answers
+
+
+def _number_changes(waiting: Sequence[EntryLink]) -> dict[str, list[EntryLink]]:
+    """Group links by the change that they ask for. An entry can have several exceptions, but ends only once."""
+    changes: dict[tuple[str, str], list[EntryLink]] = defaultdict(list)
+    for link in waiting:
+        change = link.other if link.effect == "narrowed" else link.effect
+        changes[link.entry, change].append(link)
+    return {str(number): links for number, links in enumerate(changes.values(), 1)}
 
 
 def _list_waiting(profile: Profile) -> list[EntryLink]:

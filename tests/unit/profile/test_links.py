@@ -319,6 +319,30 @@ def test_one_answer_settles_all_that_wait(changed: Life, answer: str, kept: list
     assert not ask_about_links(changed.fold.profile)
 
 
+@pytest.mark.parametrize(("answer", "kept"), [("1", "allergy"), ("2", "budget")])
+def test_a_limit_is_listed_once_however_many_entries_would_end_it(changed: Life, answer: str, kept: str) -> None:
+    changed.say("caviar")
+    changed.link("caviar", "ends", "budget")
+    [question] = ask_about_links(changed.fold.profile)
+    assert len(question.parts) == 2
+
+    for event in read_answer(changed.fold.profile, question.id, answer):
+        changed.add(event)
+    assert changed.list_used() == [kept, "feasts", "caviar"]
+    assert not ask_about_links(changed.fold.profile)
+
+
+def test_each_exception_to_a_limit_is_asked_about() -> None:
+    life = Life()
+    life.say("budget", value=BUDGET)
+    for occasion in ("birthdays", "holidays"):
+        life.say(occasion, scope={"occasion": occasion})
+        life.link(occasion, "ends", "budget")
+
+    [question] = ask_about_links(life.fold.profile)
+    assert len(question.parts) == 2
+
+
 @pytest.mark.parametrize("answer", ["", "3", "yes"])
 def test_an_unclear_answer_settles_nothing(changed: Life, answer: str) -> None:
     [question] = ask_about_links(changed.fold.profile)
