@@ -27,10 +27,9 @@ class Catalogue:
         self._conversations: dict[_Conversation, set[str]] = {}
         self._by_speaker: dict[str, dict[str, Memory]] = {}
 
-    @property
-    def speakers(self) -> list[str]:
-        """The names of the other people who have written any of the memories."""
-        return [name for name, memories in self._by_speaker.items() if memories]
+    def list_speakers(self, allowed: Callable[[Memory], bool]) -> list[str]:
+        """Return the names of the other people who have written any of the allowed memories."""
+        return [name for name, memories in self._by_speaker.items() if any(map(allowed, memories.values()))]
 
     def add(self, memory: Memory) -> None:
         """Index a memory. A calendar counts for the days that it lists, and an undated text for none."""

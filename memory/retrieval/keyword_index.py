@@ -14,6 +14,7 @@ from parley.text.words import SEARCH_STOP_WORDS, stem
 K1 = 0.9  # term saturation
 B = 0.3  # length normalisation
 
+_MAX_SIMILAR_TERMS = 25
 _CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 
 
@@ -90,6 +91,24 @@ class KeywordIndex:
         cutoff = heapq.nlargest(limit, scores.values())[-1] if limit and scores else 0.0
         best = sorted((-score, id) for id, score in scores.items() if score >= cutoff)
         return {id: -score for score, id in best[:limit]}
+
+    def find_similar(self, id: str) -> dict[str, float]:
+        """Return by ID how much other texts resemble this one, from 0 to about 1. An unknown ID resembles nothing.
+
+        It estimates the TF-IDF cosine from the text's rarest words, which say most and are quickest to look up.
+        """
+        terms = self._terms.get(id, [])
+        postings = [self._postings[term] for term in dict.fromkeys(terms)]
+        total = sum(self._idf(posting) ** 2 for posting in postings)
+
+        shares: dict[str, float] = {}
+        for posting in heapq.nsmallest(_MAX_SIMILAR_TERMS, postings, key=len):
+            weight = self._idf(posting) ** 2 / total
+            for other in posting:
+                shares[other] = shares.get(other, 0.0) + weight
+
+        shares.pop(id, None)
+        return {other: share * math.sqrt(len(terms) / len(self._terms[other])) for other, share in shares.items()}
 
     def find_containing(self, phrase: str) -> Iterator[str]:
         """Yield the IDs of the texts that contain the stem of every word of the phrase, except stop words."""

@@ -12,7 +12,14 @@ from typing import NamedTuple
 from memory.retrieval.catalogue import Catalogue, read_title
 from memory.retrieval.keyword_index import KeywordIndex, tokenize
 from memory.retrieval.query import find_names, find_people, find_periods, find_subjects, strip_names, to_first_person
-from memory.retrieval.ranking import ScoredSession, Terms, match_words, order_hits, score_in_context
+from memory.retrieval.ranking import (
+    Terms,
+    match_words,
+    rank_with_feedback,
+    score_in_context,
+    score_nearness,
+    score_resemblance,
+)
 from memory.retrieval.windows import Session, find_session, read_day, sort_messages
 from parley.ports import MemoryStore
 from parley.records import Memory
@@ -20,8 +27,10 @@ from parley.text.temporal.date_forms import DateRange
 from parley.text.temporal.dates import TIME_WORD
 
 _MAX_CANDIDATES = 60
-_MAX_DATED_CANDIDATES = 200  # The vector search knows no period, so most of its results are from other times.
+_MAX_NEAREST = 200  # The vector search knows no period, so most of its results are from other times.
 _MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
+_LEADING_HITS = 5
+_CLOSEST_HITS = 3
 _MAX_SESSIONS = 80
 _MIN_SESSIONS = 16
 _ENOUGH_MEMORIES = 330  # Long sessions take time to score, so fewer of them are taken.
@@ -217,10 +226,11 @@ class Namespace:
         """
         hints = "" if search.is_topic else search.text
         periods = [search.period] if search.period else find_periods(hints, search.at.date())
-        nearest = await self._find_nearest(search, _MAX_DATED_CANDIDATES if periods else _MAX_CANDIDATES)
+        nearest = await self._find_nearest(search, _MAX_CANDIDATES if search.is_topic else _MAX_NEAREST)
 
-        speakers = find_names(hints, self._catalogue.speakers)
-        by_words, terms = match_words(self._index, strip_names(search.text, [*search.names, *speakers]))
+        speakers = find_names(hints, self._catalogue.list_speakers(search.admits))
+        words = strip_names(search.text, [*search.names, *speakers])
+        by_words, terms = match_words(self._index, words, self.known, search.admits)
         matches = _read_cosines(nearest)
         for id, score in by_words.items():
             matches[id] += score
@@ -235,10 +245,25 @@ class Namespace:
 
         subjects = find_subjects(search.text, search.names, speakers)
         signals = _Signals(matches, bonuses, terms, subjects)
-        sessions = self._select_sessions(self._restrict(search), signals, nearest)
-        scores = order_hits([self._score_session(session, search, signals) for session in sessions], matches)
-        memories = {memory.id: memory for session in sessions for memory in session}
-        return deduplicate((memories[id].with_score(score) for id, score in scores.items()), dated)
+        if search.is_topic:
+            return deduplicate(_sort_hits(self._score_sessions(self._restrict(search), signals, nearest, {})))
+        return deduplicate(self._rank_twice(self._restrict(search), signals, nearest), dated)
+
+    def _rank_twice(self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory]) -> list[Memory]:
+        """Return the best hits, and then a ranking that favours their words and days (pseudo-relevance feedback).
+
+        One event leaves several texts, and many of them share no word with a question about it.
+        """
+        hits = _sort_hits(self._score_sessions(search, signals, nearest, {}))
+
+        resemblance = score_resemblance(self._index, hits)
+        days = {id: self._catalogue.find_day(id, search.at.tzinfo) for id in {*signals.matches, *resemblance}}
+        feedback = score_nearness(days, hits)
+        for id, score in resemblance.items():
+            feedback[id] += score
+
+        sessions = self._score_sessions(search, signals, nearest, feedback)
+        return _select_leading(hits, signals.matches) + rank_with_feedback(sessions, feedback)
 
     def search_messages(self, words: str) -> list[Memory]:
         """Return the 60 imported messages that best match the words, or all if there are no more."""
@@ -287,22 +312,29 @@ class Namespace:
                 after |= self._catalogue.find_during(DateRange(period.last, period.last + _MAX_DELAY), search.at.tzinfo)
         return dict.fromkeys(after, _AFTER_PERIOD_WEIGHT) | dict.fromkeys(during, _PERIOD_WEIGHT)
 
-    def _select_sessions(self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory]) -> list[list[Memory]]:
-        """Return the most promising allowed memories: a message with its day of the conversation, any other alone."""
+    def _score_sessions(
+        self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory], feedback: Mapping[str, float]
+    ) -> list[list[Memory]]:
+        """Score the most promising allowed memories: a message with its day of the conversation, any other alone.
+
+        Args:
+            feedback: What makes a memory more promising, by ID. It is not part of the score.
+        """
         memories = ChainMap(self.known, {memory.id: memory for memory in nearest})  # The store may be ahead.
 
         def is_admitted(id: str) -> bool:
             return search.admits(memories[id])
 
         plain = islice(_take_best(signals.matches, is_admitted), _MAX_PLAIN_HITS)
-        totals = {id: signals.matches[id] + signals.bonuses[id] for id in {*signals.matches, *signals.bonuses}}
+        candidates = {*signals.matches, *signals.bonuses, *feedback}
+        totals = {id: signals.matches[id] + signals.bonuses[id] + feedback.get(id, 0.0) for id in candidates}
 
         sessions: list[list[Memory]] = []
         taken: set[str] = set()
         for id in chain(plain, _take_best(totals, is_admitted)):
             if id not in taken:
                 session = self._list_session(memories[id], search)
-                sessions.append(session)
+                sessions.append(self._score_session(session, search, signals))
                 taken.update(memory.id for memory in session)
             if len(sessions) >= (_MAX_SESSIONS if len(taken) < _ENOUGH_MEMORIES else _MIN_SESSIONS):
                 break
@@ -315,7 +347,7 @@ class Namespace:
             return [memory]
         return sort_messages(filter(search.admits, self._sessions[session].values()))
 
-    def _score_session(self, session: Sequence[Memory], search: MemoryQuery, signals: _Signals) -> ScoredSession:
+    def _score_session(self, session: Sequence[Memory], search: MemoryQuery, signals: _Signals) -> list[Memory]:
         """Score a session's memories. If the person asked about writes in it, what others write there counts less."""
         by_subject: set[str] = set()
         for memory in session:
@@ -330,7 +362,7 @@ class Namespace:
             scores[memory.id] = score + signals.bonuses[memory.id]
             if by_subject and memory.id not in by_subject:
                 scores[memory.id] -= _SPEAKER_WEIGHT
-        return ScoredSession(self._catalogue.find_day(session[0].id, search.at.tzinfo), scores)
+        return [memory.with_score(scores[memory.id]) for memory in session]
 
     def _score_entities(self, search: MemoryQuery) -> dict[str, float]:
         """Return a bonus by memory ID for naming one of `search.entities`. It is smaller for a frequent name.
@@ -348,6 +380,24 @@ class Namespace:
 def _is_passage(memory: Memory) -> bool:
     """Return whether a memory is a piece of a file's text, rather than an entry extracted from it or a chat turn."""
     return "sha256" in memory.metadata and memory.metadata["source"] != "preference"
+
+
+def _sort_hits(sessions: Iterable[Sequence[Memory]]) -> list[Memory]:
+    """Return the scored memories of all sessions, best first."""
+    return sorted(chain.from_iterable(sessions), key=lambda hit: -hit.score)
+
+
+def _select_leading(hits: Sequence[Memory], matches: Mapping[str, float]) -> list[Memory]:
+    """Return the best hits, and then those that are closest in words and meaning alone.
+
+    The day or name in a question may be beside the point ("What shall I cook today?"). For the same reason, a note
+    that is the closest of all goes before a leading message.
+    """
+    closest = heapq.nlargest(_CLOSEST_HITS, hits, key=lambda hit: matches[hit.id])
+    leading = [*hits[:_LEADING_HITS], *closest]
+    if hits and find_session(hits[0]) and not find_session(closest[0]):
+        return [closest[0], *leading]
+    return leading
 
 
 def _take_best(scores: Mapping[str, float], is_found: Callable[[str], bool]) -> Iterator[str]:

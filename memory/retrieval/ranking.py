@@ -3,14 +3,15 @@
 The weights are in units of cosine. They were chosen with `python -m evals locomo`, `lifebench` and `prefeval`.
 """
 
-import heapq
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from functools import cache
 from statistics import fmean
-from typing import NamedTuple
 
 from memory.retrieval.keyword_index import KeywordIndex
+from memory.retrieval.windows import find_session
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
 
@@ -19,7 +20,8 @@ type Terms = Sequence[tuple[float, Mapping[str, int]]]
 
 _BM25_WEIGHT = 0.25
 _COVERAGE_WEIGHT = 0.4
-_TRUSTED_COVERAGE = 0.3
+_TRUSTED_COVERAGE = 0.4
+_TRUSTED_MESSAGE_COVERAGE = 0.3  # Messages share vectors, so their cosine says less.
 
 _NEIGHBOUR_WEIGHT = 0.3
 _SESSION_WEIGHT = 0.1
@@ -28,34 +30,34 @@ _QUESTION_PENALTY = 0.05  # A question is rarely the answer.
 _OPENING_WEIGHT = 0.1  # News comes first.
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
-_LEADING_HITS = 5
-_CLOSEST_HITS = 3
-_SESSION_PULL = 0.7  # of the gap to the session's best score
-_NEARBY_DAY_WEIGHT = 0.2
-_DECAY_PER_DAY = 0.6
+_WORD_EXAMPLES = 5
+_RESEMBLANCE_WEIGHT = 1.0
+_DAY_EXAMPLES = 10
+_NEARNESS_WEIGHT = 0.4
+_HALF_NEARNESS_DAYS = 3
 _UNDATED_NEARNESS = 0.5
-_SHORT_SESSION = 4  # messages; a longer one shares its gain, so that a busy day does not fill the results
+
+_SESSION_PULL = 0.9  # of the gap to the session's best score
+_SHORT_SESSION = 6  # messages; a longer one gains less, so that a busy day does not fill the results
+_COST_PER_CHAR = 0.0002  # A long text takes the room of several short ones.
 
 
-class ScoredSession(NamedTuple):
-    """The scores, by memory ID, of one day of a conversation, or of any other memory by itself."""
-
-    day: date | None
-    scores: Mapping[str, float]
-
-
-def match_words(index: KeywordIndex, words: str) -> tuple[dict[str, float], Terms]:
+def match_words(
+    index: KeywordIndex, words: str, known: Mapping[str, Memory], allowed: Callable[[Memory], bool]
+) -> tuple[dict[str, float], Terms]:
     """Return what a query's words add to the cosine of each memory, by ID, and their weights for `score_in_context`.
 
     Both fade if even the best text has few of the words: one in common is chance, but all of them are a lookup.
+    Only an allowed text counts as the best, or the order of the results would show what a hidden one says.
     """
     bm25 = index.search(words)
-    if not bm25:
+    best = next((id for id in bm25 if allowed(known[id])), None)
+    if best is None:
         return {}, ()
 
-    best = next(iter(bm25))
     terms = index.weigh_terms(words)
-    trust = min(1.0, _measure_coverage(terms, [best]) / _TRUSTED_COVERAGE) ** 2
+    enough = _TRUSTED_MESSAGE_COVERAGE if find_session(known[best]) else _TRUSTED_COVERAGE
+    trust = min(1.0, _measure_coverage(terms, [best]) / enough) ** 2
     scale = trust * _BM25_WEIGHT / bm25[best]
     return {id: scale * score for id, score in bm25.items()}, [(trust * share, counts) for share, counts in terms]
 
@@ -88,35 +90,47 @@ def score_in_context(
         yield score + _OPENING_WEIGHT / (1 + index // 2)
 
 
-def order_hits(sessions: Sequence[ScoredSession], matches: Mapping[str, float]) -> dict[str, float]:
-    """Return all scores by memory ID, in the order of the results.
+def score_resemblance(index: KeywordIndex, hits: Sequence[Memory]) -> dict[str, float]:
+    """Return a bonus by memory ID for sharing rare words with the best hits. The nth hit counts 1/n."""
+    scores: defaultdict[str, float] = defaultdict(float)
+    for rank, hit in enumerate(hits[:_WORD_EXAMPLES], 1):
+        for id, similarity in index.find_similar(hit.id).items():
+            scores[id] += _RESEMBLANCE_WEIGHT * similarity / rank
+    return scores
 
-    The five best lead. The three best `matches` of words and meaning follow, because the day or name in a question may
-    be beside the point ("What shall I cook today?"). One event leaves several texts, so the rest gain from a good hit
-    in their session, and from being written near the days of the leading ones.
+
+def score_nearness(days: Mapping[str, date | None], hits: Sequence[Memory]) -> dict[str, float]:
+    """Return a bonus by memory ID for being written near the days of the best hits.
+
+    Args:
+        days: When the hits and the memories to score were written, by ID.
     """
-    scores = {id: score for session in sessions for id, score in session.scores.items()}
-    days = {id: session.day for session in sessions for id in session.scores}
-    leading = heapq.nlargest(_LEADING_HITS, scores, key=scores.__getitem__)
-    closest = heapq.nlargest(_CLOSEST_HITS, scores, key=matches.__getitem__)
+    examples = [day for hit in hits[:_DAY_EXAMPLES] if (day := days[hit.id])]
 
-    raised: dict[str, float] = {}
+    @cache
+    def measure_nearness(day: date | None) -> float:
+        if day is None:
+            return _UNDATED_NEARNESS
+        distances = [abs((day - example).days) / _HALF_NEARNESS_DAYS for example in examples]
+        return sum(1 / (1 + distance) / (1 + rank) for rank, distance in enumerate(distances, 1))
+
+    return {id: _NEARNESS_WEIGHT * measure_nearness(day) for id, day in days.items()}
+
+
+def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[str, float]) -> list[Memory]:
+    """Rank scored memories again, each raised towards the best of its session, so that an exchange stays together.
+
+    Args:
+        feedback: What the memories gain from being related to the best hits, by ID.
+    """
+    raised: list[tuple[float, Memory]] = []
     for session in sessions:
-        best = max(session.scores.values())
-        nearness = _measure_nearness(session.day, [days[id] for id in leading])
-        share = min(1.0, _SHORT_SESSION / len(session.scores))
-        for id, score in session.scores.items():
-            raised[id] = score + share * (_SESSION_PULL * (best - score) + _NEARBY_DAY_WEIGHT * nearness)
-
-    rest = sorted(raised, key=raised.__getitem__, reverse=True)
-    return {id: scores[id] for id in (*leading, *closest, *rest)}
-
-
-def _measure_nearness(day: date | None, leading: Sequence[date | None]) -> float:
-    """Return how near a day is to those of the leading hits. The day of the nth hit adds 1/n."""
-    if day is None:
-        return _UNDATED_NEARNESS
-    return sum(_DECAY_PER_DAY ** abs((day - other).days) / rank for rank, other in enumerate(leading, 1) if other)
+        best = max(hit.score for hit in session)
+        share = min(1.0, _SHORT_SESSION / len(session))
+        for hit in session:
+            gain = _SESSION_PULL * (best - hit.score) + feedback.get(hit.id, 0.0) - _COST_PER_CHAR * len(hit.text)
+            raised.append((hit.score + share * gain, hit))
+    return [hit for _, hit in sorted(raised, key=lambda pair: -pair[0])]
 
 
 def _measure_coverage(terms: Terms, ids: Sequence[str]) -> float:

@@ -165,12 +165,24 @@ async def test_a_reply_is_found_by_its_question_unless_that_is_hidden() -> None:
 
 async def test_the_context_of_messages_does_not_crowd_out_a_closer_note() -> None:
     chat = [message(f"m{number}", f"Dinner {number}", sender="mel", created_at="2026-06-02") for number in range(9)]
-    assert (await search("Where should I go for dinner?", *chat, memory("note", "No fish", 0.4)))[0] == "note"
+    assert (await search("Where should I go for dinner today?", *chat, memory("note", "No fish", 0.4)))[0] == "note"
 
 
 async def test_the_closest_note_follows_the_best_five_texts_of_a_day_that_is_beside_the_point() -> None:
-    chat = [message(f"m{number}", f"Dinner {number}", sender="mel", created_at="2026-06-02") for number in range(40)]
-    assert "note" in (await search("Where should I go for dinner today?", *chat, memory("note", "No fish", 0.4)))[:6]
+    diary = [memory(f"d{number}", f"Dinner {number}", 0.3, created_at="2026-06-02") for number in range(40)]
+    assert "note" in (await search("Where should I go for dinner today?", *diary, memory("note", "No fish", 0.4)))[:6]
+
+
+@pytest.mark.parametrize(("hidden", "expected"), [("", ["hit", "related"]), ("hit", []), ("related", ["hit"])])
+async def test_a_text_is_found_by_the_words_of_a_hit_unless_either_is_hidden(hidden: str, expected: list[str]) -> None:
+    texts = memory("hit", "Holiday at Casa Azul"), memory("related", "Casa Azul costs 90"), memory("other", "Tea")
+    assert await search("holiday", *texts, hidden=hidden) == expected
+
+
+async def test_the_results_do_not_show_who_wrote_a_hidden_message() -> None:
+    secret = memory("secret", "Hello", domain="message", speaker="Otto")
+    texts = memory("name", "Otto sings", 0.4), memory("topic", "Ferry sails", 0.3)
+    assert await search("Otto ferry", *texts, secret, hidden="secret") == await search("Otto ferry", *texts)
 
 
 async def test_texts_from_the_day_of_the_best_hits_come_before_slightly_closer_ones() -> None:
