@@ -247,14 +247,19 @@ class Namespace:
         signals = _Signals(matches, bonuses, terms, subjects)
         if search.is_topic:
             return deduplicate(_sort_hits(self._score_sessions(self._restrict(search), signals, nearest, {})))
-        return deduplicate(self._rank_twice(self._restrict(search), signals, nearest), dated)
+        return self._rank_twice(self._restrict(search), signals, nearest, dated)
 
-    def _rank_twice(self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory]) -> list[Memory]:
+    def _rank_twice(
+        self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory], dated: Collection[str]
+    ) -> list[Memory]:
         """Return the best hits, and then a ranking that favours their words and days (pseudo-relevance feedback).
 
         One event leaves several texts, and many of them share no word with a question about it.
+
+        Args:
+            dated: As for `deduplicate`.
         """
-        hits = _sort_hits(self._score_sessions(search, signals, nearest, {}))
+        hits = deduplicate(_sort_hits(self._score_sessions(search, signals, nearest, {})), dated)
 
         resemblance = score_resemblance(self._index, hits)
         days = {id: self._catalogue.find_day(id, search.at.tzinfo) for id in {*signals.matches, *resemblance}}
@@ -263,7 +268,7 @@ class Namespace:
             feedback[id] += score
 
         sessions = self._score_sessions(search, signals, nearest, feedback)
-        return _select_leading(hits, signals.matches) + rank_with_feedback(sessions, feedback)
+        return deduplicate(_select_leading(hits, signals.matches) + rank_with_feedback(sessions, feedback), dated)
 
     def search_messages(self, words: str) -> list[Memory]:
         """Return the 60 imported messages that best match the words, or all if there are no more."""
