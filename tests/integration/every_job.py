@@ -104,7 +104,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
-        JUDGE_OCCASIONS: (["dinner"], proposal),
+        JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),
         READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }

@@ -4,6 +4,8 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
+from actors.consolidation.job import CONSOLIDATE
+from actors.relevance import WRITE_SEARCHES
 from parley.errors import LlmUnusable
 from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
@@ -44,7 +46,10 @@ async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
 
 
 async def test_an_unknown_number_or_a_blank_label_gets_one_repair() -> None:
-    for run in (await prepare_runs()).values():
+    runs = await prepare_runs()
+    del runs[CONSOLIDATE]  # It drops a wrong pair, and keeps the others.
+    del runs[WRITE_SEARCHES]  # Its answer has no numbers.
+    for run in runs.values():
         model = EditedModel(lambda text: swap(r"\b1\b", "99")(text).replace("Noodles", " "))
         with suppress(LlmUnusable):
             await run(model)

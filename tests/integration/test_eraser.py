@@ -372,6 +372,7 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
     await harness.project_everything()
     assert before <= {memory.id for memory in await harness.memory_store.list_memories("wanda")}
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
+    await harness.activate("wanda")
     assert "Forget what" not in str(await harness.adapters.journal.read(twin_address("wanda")))
 
 
