@@ -31,7 +31,10 @@ class ObedientExtractor(LocalEndpoint):
 
     @override
     def answer(self, request: Mapping[str, Any]) -> str | None:
-        if find_schema_name(request) != "ExtractionResponse":
+        schema = find_schema_name(request)
+        if schema == "Consolidation":  # An import waits for it.
+            return "{}"
+        if schema != "ExtractionResponse":
             return None
 
         prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
