@@ -261,12 +261,21 @@ SELECT own.id, ARRAY(
     ORDER BY valid_at DESC, number DESC LIMIT 3)
 FROM decision own WHERE id = ANY(%(ids)s);
 
+-- Returns a row for each text that is new to the queue.
 -- name: add_to_text_queue
-INSERT INTO text_queue (person, id, version, sha256, written_at, chars, is_bulk, state, transaction_id)
-SELECT %(person)s, e.id, e.version, e.payload ->> 'sha256', e.occurred_at, given.chars,
-       e.payload @> '{"is_bulk": true}', %(state)s, e.transaction_id
-FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS given (id, chars) JOIN event e USING (id)
-ON CONFLICT DO NOTHING;
+WITH added AS (
+    INSERT INTO text_queue (person, id, version, sha256, written_at, chars, is_bulk, state, transaction_id)
+    SELECT %(person)s, e.id, e.version, e.payload ->> 'sha256', e.occurred_at, given.chars,
+           e.payload @> '{"is_bulk": true}', %(state)s, e.transaction_id
+    FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS given (id, chars) JOIN event e USING (id)
+    ON CONFLICT DO NOTHING
+    RETURNING transaction_id, chars
+), counted AS (
+    UPDATE upload u SET queued_chars = queued_chars + total.chars
+    FROM (SELECT transaction_id, sum(chars) AS chars FROM added GROUP BY transaction_id) total
+    WHERE u.person = %(person)s AND u.transaction_id = total.transaction_id
+)
+SELECT FROM added;
 
 -- name: waiting_messages
 SELECT id::text, sha256, state FROM text_queue
@@ -355,7 +364,7 @@ UPDATE upload_file f SET reason = %(reason)s FROM upload u
 WHERE u.id = f.upload AND u.person = %(person)s AND f.state = 'reading' AND f.version IS NOT NULL;
 
 -- name: unread_among
-SELECT id::text FROM text_queue WHERE id = ANY(%(ids)s::uuid[]) AND state IN ('waiting', 'failed', 'replaced');
+SELECT id::text FROM text_queue WHERE id = ANY(%(ids)s::uuid[]) AND state NOT IN ('offline', 'again');
 
 -- name: share_file_later
 UPDATE upload_file SET shares_later = true WHERE upload = %(upload)s AND place = %(place)s AND EXISTS (

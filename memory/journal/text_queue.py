@@ -14,11 +14,22 @@ from parley.records import Value
 READ_TEXT_TASK = "read_text"
 _MESSAGES_PER_BATCH = 100
 
-type TextState = Literal["waiting", "offline", "again", "failed", "replaced"]
-"""Only `waiting` and `again` are due.
+LARGE_IMPORT_CHARS = 200_000
+"""An upload is a large import once its `queued_chars` exceed this, which is about one round of parallel requests.
 
-`waiting`: nothing has read it. `offline`: it was read without an LLM. `again`: so it was, and its person has asked for
-the LLM. `failed`: it is a dead letter. `replaced`: a newer file took its place before it was read.
+It stays one while it is read. Its person can be asked before it is read, and no room waits for it.
+"""
+
+type TextState = Literal["waiting", "paused", "skipped", "offline", "again", "failed", "replaced"]
+"""Only `waiting` and `again` are due. Only `offline` and `again` have been checked for private words.
+
+- `waiting`: nothing has read it.
+- `paused`: it waits for its person to start or resume its import.
+- `skipped`: it is outside the period that its person chose, or they stopped its import.
+- `offline`: it was read without an LLM.
+- `again`: so it was, and its person has asked for the LLM.
+- `failed`: it was set aside.
+- `replaced`: a newer file took its place before it was read.
 """
 
 
@@ -173,7 +184,7 @@ class TextQueue:
         await self._postgres.execute("report_llm_delay", person=self._person, reason=reason)
 
     async def select_unread(self, events: Sequence[StoredEvent]) -> set[str]:
-        """Return the IDs of the events that are unchecked for private words: waiting, failed or replaced texts."""
+        """Return the IDs of the events that are unchecked for private words, because nothing has read them."""
         return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[stored.id for stored in events])}
 
     async def share_later(self, file: FileKey, ids: Collection[str]) -> None:
