@@ -1,25 +1,27 @@
 """Check the LLM's claims against what code can prove, and turn them into statements.
 
-An answer is wrong unless its quotes are in the texts, its types and dates are valid, and its references point to known
+A claim is wrong unless its quote is in the texts, its types and dates are valid, and its references point to known
 entries. A claim from a quoted block or a markup comment is left out. Each statement passes the privacy filter.
 
 The docstrings of the response's models, `ExtractionResponse` and `Dismissal`, are part of the prompt.
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from difflib import SequenceMatcher
 from functools import cached_property
 from typing import Annotated, Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from pydantic import Field
+from pydantic import Field, SkipValidation, TypeAdapter
 
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.prompts import EMPTY_PERIOD, QUOTE_NOT_FOUND, REASON_NOT_FOUND
 from ingestion.extraction.spans import blank_spans, overlaps
+from parley.errors import RequestError
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
@@ -32,25 +34,37 @@ from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import parse_moment
+from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue, ValueClaim
+from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
 from parley.text.credentials import has_credentials
 from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
 
 _MAX_EXPANSION_CHARS = 500
+_NEVER_LIMITS = ("like", "dislike", "agree", "disagree", "skill", "offer", "knowledge", "relation", "fact")
 _INSTANT = timedelta(microseconds=1)
 
 
 class Dismissal(ExtractedClaim):
-    """Words like "I am allergic to X" in a <text> that are somebody else's, not meant, or ended further on."""
+    """An "I am allergic" that is not theirs, not meant, or over."""
 
     kind: Literal["not_an_allergy"]
 
 
-class ExtractionResponse(Value):
-    """The statements found."""
+_Claim = Annotated[ValueClaim | Dismissal, Field(discriminator="kind")]
+_CLAIM_TYPE = TypeAdapter[ValueClaim | Dismissal](_Claim)
 
-    statements: tuple[Annotated[ValueClaim | Dismissal, Field(discriminator="kind")], ...]
+
+class ExtractionResponse(Value):
+    """The answer."""
+
+    statements: tuple[SkipValidation[_Claim], ...]  # `GroundedBatch` validates each by itself.
+
+
+def parse_claim(claim: object) -> ValueClaim | Dismissal:
+    """Validate one of a response's `statements`. Raises ValueError if it does not fit its kind."""
+    return _CLAIM_TYPE.validate_python(claim, extra="ignore")
 
 
 class ByteRange(NamedTuple):
@@ -135,6 +149,8 @@ class GroundedBatch:
         projects: The IDs of the projects that it saw, numbered from 1.
         known: Entries whose secrecy or softness passes to their repetitions, whether it saw them or not.
         statements: The accepted claims.
+        problems: What is wrong with each of the other claims, worded for the LLM.
+        unread: An `Unread` statement for each of those that may be a limit or a secret.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         cautions: What the person should know about the reading.
         mixes_files: A quote may come from either of two files.
@@ -146,23 +162,51 @@ class GroundedBatch:
     projects: Sequence[str] = ()
     known: Sequence[Statement] = ()
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
+    problems: list[str] = field(default_factory=list[str])
+    unread: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     cautions: set[Caution] = field(default_factory=set[Caution])
     mixes_files: bool = False
 
-    def add_claims(self, claims: Sequence[ValueClaim | Dismissal]) -> None:
-        """Check the LLM's claims against the texts, and add them to `statements` or `dismissed`.
+    @property
+    def needs_repair(self) -> bool:
+        """Whether to ask again. A large batch of an import is not paid for twice because of a lost taste."""
+        is_imported = self.segments[0].parent.source.is_imported
+        loses_little = is_imported and self.statements and not self.unread
+        return bool(self.problems) and not loses_little
 
-        Raises ValueError, which names every claim with a missing quote, or an invalid value, date or reference.
-        """
-        problems = []
+    def add_claims(self, claims: Sequence[object]) -> None:
+        """Check each of the LLM's claims, given as JSON, and add it to `statements`, `dismissed` or `problems`."""
         for claim in claims:
             try:
-                self._add_claim(claim)
-            except ValueError as error:
-                problems.append(f"the statement that quotes {claim.quote!r}: {describe_problem(error)}")
-        if problems:
-            raise ValueError("; ".join(problems))
+                self._add_claim(parse_claim(claim))
+            except (ValueError, ArithmeticError, RequestError) as error:
+                self._reject(claim if isinstance(claim, dict) else {}, error)
+
+    def keep_omitted(self, earlier: "GroundedBatch") -> None:
+        """Take over the valid statements of an `earlier` answer that this repair of it has left out."""
+        repeated = {(found.source, found.statement.key) for found in self.statements}
+        self.statements += [
+            found for found in earlier.statements if (found.source, found.statement.key) not in repeated
+        ]
+        self.dismissed += earlier.dismissed
+        self.cautions |= earlier.cautions
+        self.mixes_files |= earlier.mixes_files
+
+    def _reject(self, claim: Mapping[str, object], error: Exception) -> None:
+        """Note what is wrong with a claim. If it may be a limit or a secret, its sentence is unread and private."""
+        quote = str(claim.get("quote", ""))
+        self.problems.append(f"the statement that quotes {quote!r}: {describe_problem(error)}")
+        is_open = claim.get("audience") == "group" and not claim.get("private")
+        if is_open and claim.get("kind") in _NEVER_LIMITS:
+            return
+
+        sentence = _guess_sentence(f"{quote} {claim.get('object', '')}", self.segments)
+        value = Unread(fingerprint=fingerprint_sentence(sentence.text))
+        at = sentence.parent.source.written_at
+        statement = Statement(value=value, quote=sentence.text, origin="llm", stated_at=at, valid_from=at)
+        source, start, end = sentence.byte_range
+        self.unread.append(ExtractedStatement(statement=statement.make_private(), source=source, start=start, end=end))
 
     def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
         """Record a claim as a statement or dismissal, unless it quotes somebody else. Raises ValueError if wrong."""
@@ -310,6 +354,20 @@ def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement
     stated_at = max([statement.stated_at, *(old.stated_at + _INSTANT for old in unordered)])
     keys = tuple(sorted({old.key for old in replaced}))
     return statement.replace(supersedes=keys, stated_at=stated_at)
+
+
+def _guess_sentence(words: str, segments: Sequence[Segment]) -> Segment:
+    """Return the sentence that has the longest run of characters in common with a claim's inexact `words`."""
+    runs: list[Segment] = []
+    for segment in segments:
+        run = SequenceMatcher(None, segment.text, words).find_longest_match()
+        start = segment.start + run.a
+        runs.append(Segment(segment.parent, start, start + run.size))
+
+    longest = max(runs, key=lambda run: len(run.text.strip()))
+    if not longest.text.strip():
+        return segments[0]
+    return Segment(longest.parent, *longest.parent.expand_to_sentences(longest.start, longest.end))
 
 
 def _find_segments(quote: str, segments: Sequence[Segment]) -> list[Segment]:

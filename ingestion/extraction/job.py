@@ -75,7 +75,7 @@ async def _extract_with_llm(
 ) -> Extraction:
     """Extract statements with the LLM, and add the plainly stated allergies that it has missed."""
     batches = await extract_batches(model, texts, author, known)
-    statements = [found for batch in batches for found in batch.statements]
+    statements = [found for batch in batches for found in (*batch.statements, *batch.unread)]
     cautions = frozenset(caution for batch in batches for caution in batch.cautions)
 
     allergies = await _find_allergies(texts, author)

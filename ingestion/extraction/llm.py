@@ -10,12 +10,12 @@ from ingestion.extraction.prompts import (
     CLAIMED_TEXT_CONTEXT,
     CONTEXT_NOTE,
     KNOWN_ENTRIES_NOTE,
-    SEPARATE_FILES_NOTE,
+    PROJECTS_NOTE,
     SYSTEM_PROMPT,
     TO_ASSISTANT_CONTEXT,
     UNDATED_NOTE,
 )
-from parley.errors import LlmTooLarge
+from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
@@ -65,20 +65,35 @@ async def extract_batches(
 async def _request(
     model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
 ) -> GroundedBatch:
-    """Ask the LLM about one batch of segments, and check its claims against their text."""
+    """Ask the LLM about one batch of segments, and check its claims against their text.
+
+    The valid claims of an answer count, whatever becomes of its repair. Raises `LlmUnusable` if there are only others.
+    """
     shown = _list_shown(known, segments)
-    request = "\n".join(_render_request(segments, author, shown))
-    messages = compose_prompt(_build_instructions(segments, request), request)
+    data = "\n".join(_render_request(segments, author, shown))
+    messages = compose_prompt(SYSTEM_PROMPT, "\n".join([*_list_notes(data), data]))
+    readings: list[GroundedBatch] = []
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
-        """Turn the LLM's claims into statements. Raises ValueError if a quote, value or reference is wrong."""
+        """Turn the LLM's claims into statements. Raises ValueError to have the wrong ones repaired."""
         zone = ZoneInfo(author.timezone)
         projects = [id for id, _ in author.projects]
         batch = GroundedBatch(segments, shown, zone, projects, known)
         batch.add_claims(response.statements)
+        if readings:
+            batch.keep_omitted(readings[-1])
+        readings.append(batch)
+
+        if batch.needs_repair:
+            raise ValueError("; ".join(batch.problems))
         return batch
 
-    return await ask_and_read(model, messages, ExtractionResponse, ground)
+    try:
+        return await ask_and_read(model, messages, ExtractionResponse, ground)
+    except LlmUnusable:
+        if readings and readings[-1].statements:
+            return readings[-1]
+        raise
 
 
 def trim_context(message: SourceText) -> SourceText:
@@ -152,19 +167,15 @@ def _list_shown(known: Sequence[Statement], segments: Sequence[Segment]) -> list
     return sorted(safe, key=lambda entry: entry.stated_at)
 
 
-def _build_instructions(segments: Sequence[Segment], request: str) -> str:
-    """Build the system prompt for a request.
-
-    Start with what every request needs, which providers can cache, and add what this one's data calls for.
-    """
-    sources = [segment.parent.source for segment in segments]
+def _list_notes(data: str) -> list[str]:
+    """Return the notes that explain the optional parts of a request's tagged `data`."""
     notes = {
-        KNOWN_ENTRIES_NOTE: "<known>" in request,
-        CONTEXT_NOTE: "<context>" in request or "<question>" in request,
-        UNDATED_NOTE: any(source.dated_by == "upload" for source in sources),
-        SEPARATE_FILES_NOTE: "<file/>" in request,
+        KNOWN_ENTRIES_NOTE: "<known>" in data,
+        PROJECTS_NOTE: "<projects>" in data,
+        CONTEXT_NOTE: "<context>" in data or "<question>" in data,
+        UNDATED_NOTE: 'written="unknown"' in data,
     }
-    return SYSTEM_PROMPT + "".join(note for note, applies in notes.items() if applies)
+    return [note for note, applies in notes.items() if applies]
 
 
 def _render_request(segments: Sequence[Segment], author: Author, known: Sequence[Statement]) -> Iterator[str]:

@@ -47,7 +47,7 @@ def make_storable(text: str) -> str:
     return text.encode(errors="replace").decode().replace("\0", "?")
 
 
-def describe_problem(error: ValueError) -> str:
+def describe_problem(error: Exception) -> str:
     """Tell the model what is wrong with its answer: the first invalid fields, or else the error's message."""
     if not isinstance(error, ValidationError):
         return str(error)

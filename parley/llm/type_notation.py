@@ -1,7 +1,7 @@
 """Write a JSON schema as TypeScript-like types, which an LLM reads in about half the tokens."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -60,12 +60,38 @@ def _render_types(name: str, schema: JsonSchema) -> str:
 
     Descriptions, formats and defaults become comments.
     """
+    definitions = dict(schema.get("$defs", {}))
+    root = _inline_tagged_unions(schema, definitions)
+
     lines: list[str] = []
-    for title, definition in {**schema.get("$defs", {}), name: schema}.items():
+    for title, definition in {**definitions, name: root}.items():
         if notes := _describe(definition):
             lines.append(f"// {notes}")
         lines.append(f"type {title} = {_render_type(definition)}")
     return "\n".join(lines)
+
+
+def _inline_tagged_unions(schema: JsonSchema, definitions: dict[str, JsonSchema]) -> JsonSchema:
+    """Move the members of each listed tagged union out of `definitions`, into the field that lists them."""
+    fields = dict(schema["properties"])
+    for name, field in fields.items():
+        if "discriminator" in field.get("items", {}):
+            members = [definitions.pop(_render_type(member)) for member in field["items"]["anyOf"]]
+            fields[name] = field | {"items": {"oneOf": members}}
+    return {**schema, "properties": fields}
+
+
+def _render_tagged_union(members: Sequence[JsonSchema]) -> str:
+    """Write the fields that all members share once, and then each member's own fields on a line."""
+    shared = members[0]["properties"]
+    for member in members:
+        shared = {name: field for name, field in shared.items() if member["properties"].get(name) == field}
+
+    lines = [_render_object({**members[0], "properties": shared}) + " & ("]
+    for member in members:
+        own = {name: field for name, field in member["properties"].items() if name not in shared}
+        lines.append(f"|{_render_object({**member, 'properties': own})} // {_describe(member)}")
+    return "\n".join([*lines, ")"])
 
 
 def _render_type(schema: JsonSchema) -> str:
@@ -77,6 +103,8 @@ def _render_type(schema: JsonSchema) -> str:
             return "|".join(map(_to_json, values))
         case {"anyOf": choices}:
             return "|".join(map(_render_commented, choices))
+        case {"oneOf": members}:
+            return _render_tagged_union(members)
         case {"items": item}:
             rendered = _render_commented(item)
             return f"{rendered}[]" if rendered.isidentifier() else f"({rendered})[]"

@@ -72,7 +72,7 @@ class AccessNeed(Limit, title="Access need"):
 
 
 class Accessibility(ExtractedClaim):
-    """An access need."""
+    """A need."""
 
     kind: Literal["access"]
     object: AccessFeature

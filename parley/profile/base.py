@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
-from typing import Annotated, ClassVar, Literal, NamedTuple, Self, override
+from typing import Annotated, Any, ClassVar, Literal, NamedTuple, Self, override
 
-from pydantic import AliasChoices, BeforeValidator, Field, JsonValue
+from pydantic import AliasChoices, BeforeValidator, ConfigDict, Field, JsonValue
 
 from parley.attributes import LimitStatus
 from parley.options import Candidate
@@ -219,27 +219,34 @@ def quote_briefly(text: str) -> str:
 class More(Value):
     """Rare fields."""
 
-    n: int | None = Field(default=None, description="The number of its text, if another text also has the quote")
-    replaces: tuple[int, ...] = Field(default=(), description="Known entries it ends, corrects or stands in for")
-    written: str | None = Field(default=None, description="The date of its diary entry, if not that of the text")
-    since: str | None = Field(default=None, description="Its first day, or local day and time, if stated")
-    until: str | None = Field(default=None, description="Its last day, or local day and time, if stated")
-    over: str | None = Field(default=None, description="What a like is preferred to")
-    rank: int | None = Field(default=None, description="Its place in the author's own ranking, from 1")
-    because: str | None = Field(default=None, description="The reason for a taste or an opinion, copied exactly")
-    only_if: str | None = Field(default=None, description='Its condition, in English, to follow "if"')
-    importance: Importance | None = Field(default=None, description="How much it matters to them, if they say so")
-    soft: bool = Field(default=False, description="A price, diet or intolerance that is not strict")
-    occasion: str | None = Field(default=None, description='The only kind of occasion that it is for, to follow "for"')
-    project: int | None = Field(default=None, description="The number of the only project in which it holds")
-    everywhere: bool = Field(default=False, description="A limit in a post also holds outside that project")
+    n: int | None = None  # the number of its text
+    replaces: tuple[int, ...] = ()  # the numbers of known entries
+    written: str | None = Field(default=None, description="diary entry's date")
+    since: str | None = None
+    until: str | None = None
+    over: str | None = Field(default=None, description="preferred to")
+    rank: int | None = None  # in the author's own ranking, from 1
+    because: str | None = Field(default=None, description="exact words")
+    only_if: str | None = None
+    importance: Importance | None = None
+    soft: bool = False
+    occasion: str | None = None
+    project: int | None = None  # its number in the request
+    everywhere: bool = False  # A limit in a post also holds outside that project.
+
+
+def _require_audience(schema: dict[str, Any]) -> None:
+    """Tell the LLM that a claim's audience and wording are required."""
+    schema["required"] += ["audience", "wording"]
 
 
 class ExtractedClaim(Value):
-    """The fields that every kind has."""
+    """The fields that every kind has. A claim that lacks its audience even so still counts, but is not spoken."""
+
+    model_config = ConfigDict(json_schema_extra=_require_audience)
 
     quote: str
-    audience: Audience | None = None
+    audience: Annotated[Audience | None, BeforeValidator(lambda audience: audience or None)] = None
     wording: str | None = None
     area: Annotated[str, BeforeValidator(str)] = ""  # An answer is not wrong for an unknown category.
     private: bool = Field(default=False, validation_alias=_PRIVACY_MARKS)

@@ -139,7 +139,7 @@ class Offer(BaseValue, title="Help I can give"):
 
 
 class Condition(ExtractedClaim):
-    """object ("places out of town") is possible only if detail ("somebody drives me")."""
+    """object is possible only if detail."""
 
     kind: Literal["conditional"]
     object: str
@@ -151,10 +151,7 @@ class Condition(ExtractedClaim):
 
 
 class OtherLimit(ExtractedClaim):
-    """Any other hard limit, as a short sentence. excludes: the things that it rules out.
-
-    skippable: true only if it clearly limits just what they do themselves ("I never sing"), not what happens near them.
-    """
+    """Any other hard limit, or times that you would have to guess. skippable: it is harmless near them."""
 
     kind: Literal["constraint"]
     object: str
@@ -168,10 +165,7 @@ class OtherLimit(ExtractedClaim):
 
 
 class Help(ExtractedClaim):
-    """What they are willing to do for others. object follows "can": "drive people in a van", "write the tests".
-
-    only_for: the name of the one place, event or option that it is limited to.
-    """
+    """object follows "can". only_for: one place or option."""
 
     kind: Literal["offer"]
     object: str

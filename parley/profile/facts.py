@@ -136,11 +136,7 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
 
 class WorldFact(ExtractedClaim):
-    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz", "rose by 8 %").
-
-    available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
-    some times; a closure that has begun has `until` instead. price: per person.
-    """
+    """A checkable fact that could change a choice. object: its name. available: false if closed."""
 
     kind: Literal["knowledge"]
     object: str
@@ -165,10 +161,7 @@ class WorldFact(ExtractedClaim):
 
 
 class Pair(ExtractedClaim):
-    """relation: object is the tie ("twin sister"), detail the name.
-
-    fact: object is a short sentence ("Lives in Porto"), detail what one has only one of ("home", "job") or null.
-    """
+    """relation: "sister", detail her name. fact: "Lives in Porto", detail what one has only one of ("home")."""
 
     kind: Literal["relation", "fact"]
     object: str

@@ -150,7 +150,7 @@ class Diet(HardOrSoftLimit):
 
 
 class Food(ExtractedClaim):
-    """allergy: one allergen or intolerance (coeliac: gluten). not_eaten: one food that they never eat."""
+    """One food. Coeliac: gluten."""
 
     kind: Literal["allergy", "not_eaten"]
     object: str
@@ -163,7 +163,7 @@ class Food(ExtractedClaim):
 
 
 class NamedDiet(ExtractedClaim):
-    """A named diet."""
+    """A diet."""
 
     kind: Literal["diet"]
     object: DietName

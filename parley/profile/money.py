@@ -134,7 +134,7 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
 
 class MaxPrice(ExtractedClaim):
-    """The most that they will pay. currency: ISO 4217. Give a category or an `occasion` ("drinks on trips")."""
+    """The most that they pay themselves."""
 
     kind: Literal["price"]
     amount: float

@@ -150,10 +150,7 @@ class Opinion(Leaning):
 
 
 class Attitude(ExtractedClaim):
-    """like: also wants, needs, offers to do. agree, disagree: with the claim in object.
-
-    strength: 0 indifferent, 0.1 merely tolerates, 0.3 mild, 0.6 plain, 1 loves or hates.
-    """
+    """strength: 0 indifferent, 1 loves or hates."""
 
     kind: Literal["like", "dislike", "agree", "disagree"]
     object: str

@@ -130,11 +130,11 @@ class Availability(Limit):
 
 
 class Repeat(Value):
-    """A recurring time."""
+    """As in FREQ=WEEKLY;BYDAY=MO and 18:00-24:00."""
 
-    rrule: str = Field(description="RFC 5545, days only: FREQ=WEEKLY;BYDAY=MO,TH or FREQ=DAILY")
-    hours: str | None = Field(default=None, description="18:00-24:00; null: all day")
-    first_day: str | None = Field(default=None, description="YYYY-MM-DD that INTERVAL or COUNT starts on, if known")
+    rrule: str
+    hours: str | None = None
+    first_day: str | None = None
 
     def build_recurrence(self) -> Recurrence:
         """Convert to a `Recurrence`, raising `ValueError` if the rule, hours or date are invalid."""
@@ -144,17 +144,14 @@ class Repeat(Value):
 
 
 class Times(ExtractedClaim):
-    """only: all other times are impossible. preferred, avoided: soft.
-
-    Dates are local: 2027-01-14, 2027-01-08/2027-01-20 (inclusive) or 2027-01-14T18:00/2027-01-14T21:00.
-    """
+    """only: no other time works. dates: 2027-01-14, 2027-01-08/2027-01-20, 2027-01-14T18:00/2027-01-14T21:00."""
 
     kind: Literal["unavailable", "only", "available", "preferred", "avoided"]
     dates: tuple[str, ...] = ()
     repeats: tuple[Repeat, ...] = ()
     except_dates: tuple[str, ...] = ()
-    zone: str | None = Field(default=None, description="IANA name, if not the author's")
-    asleep: bool = Field(default=False, description="unavailable: these are all their usual hours of sleep")
+    zone: str | None = None
+    asleep: bool = Field(default=False, description="all their usual sleep")
 
     def build_value(self, zone: ZoneInfo) -> Availability:
         """Convert this claim to a profile value, given the author's time zone."""

@@ -84,7 +84,7 @@ class Skill(BaseValue):
 
 
 class Workload(ExtractedClaim):
-    """The most work that they can take on."""
+    """For work."""
 
     kind: Literal["capacity"]
     amount: float

@@ -17,8 +17,10 @@ from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS
+from ingestion.extraction.prompts import SYSTEM_PROMPT
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.parser import parse_answer
+from parley.llm.type_notation import describe_schema
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, Offer, TextLimit
 from parley.profile.entries import ProfileEntry
@@ -189,10 +191,57 @@ async def test_claims_from_other_peoples_words_are_left_out_without_a_repair() -
         {"repeats": [{"rrule": "school holidays"}]},
     ],
 )
-async def test_an_invalid_hard_constraint_fails_the_whole_answer(times: ScriptedClaim) -> None:
-    answer = [claim("like", "Holidays", "holidays"), claim("unavailable", "are out") | times]
+async def test_an_invalid_limit_counts_as_unread_and_costs_no_other_statement(times: ScriptedClaim) -> None:
+    answer = [claim("like", "Karting", "karting"), claim("unavailable", "are out") | times]
+    text = source("Karting is fun. Holidays are out.", is_imported=True)
+
+    liked, lost = (await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)).statements
+
+    assert liked.statement.value == KARTING
+    assert lost.statement.is_unread
+    assert lost.statement.quote == "Holidays are out."
+
+
+async def test_a_misquoted_secret_keeps_its_sentence_private() -> None:
+    answer = [claim("like", "Karting", "karting"), claim("fact", "I've big debts", "Has debts") | {"audience": "self"}]
+    text = source("Karting is fun. I have big debts. It rains.", is_imported=True)
+
+    _, lost = (await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)).statements
+
+    assert lost.statement.quote == "I have big debts."
+    assert lost.statement.private
+
+
+async def test_an_import_is_not_read_again_for_one_invented_taste() -> None:
+    invented = claim("like", "adore golf", "golf") | {"audience": "group"}
+    model = ScriptedExtraction([claim("like", "Karting", "karting"), invented])
+
+    extraction = await build_extractor(model).extract([source("Karting is fun.", is_imported=True)], ANA)
+
+    assert list_values(extraction) == [KARTING]
+    assert len(model.prompts) == 1
+
+
+async def test_a_repair_that_lists_only_the_corrected_statement_loses_no_other() -> None:
+    first = [claim("like", "Karting", "karting"), claim("allergy", "kiwis hurt", "kiwi")]
+    model = ScriptedExtraction(first, [claim("allergy", "Kiwi burns", "kiwi")])
+
+    extraction = await build_extractor(model).extract([source("Karting is fun. Kiwi burns my lips.")], ANA)
+
+    assert list_values(extraction) == [KARTING, Allergy(allergen="kiwi")]
+
+
+async def test_an_answer_without_any_valid_statement_is_unusable() -> None:
+    answer = [claim("like", "adore golf", "golf")]
     with pytest.raises(LlmUnusable):
-        await build_extractor(ScriptedExtraction(answer, answer)).extract([source("Holidays are out.")], ANA)
+        await build_extractor(ScriptedExtraction(answer, answer)).extract([source("Karting is fun.")], ANA)
+
+
+def test_the_instructions_suit_an_inexpensive_model() -> None:
+    schema = describe_schema(ExtractionResponse).content
+    assert len(schema + SYSTEM_PROMPT) <= 12_873 // 2, "That is half of those of 0.3.0."
+    assert schema.count("audience: ") == 1
+    assert "audience?" not in schema
 
 
 FIELDS = st.sampled_from(
@@ -214,7 +263,7 @@ def test_any_damaged_claim_is_accepted_or_rejected(
     batch = GroundedBatch([Segment(IndexedText(0, source(sentence), ANA), 0, len(sentence))], [], ZONE)
     with suppress(ValueError):
         batch.add_claims(parse_answer(json.dumps({"statements": [answer | damage]}), ExtractionResponse).statements)
-        assert batch.statements
+        assert bool(batch.statements) != bool(batch.problems)
 
 
 async def test_equal_replies_are_distinguished_by_number() -> None:

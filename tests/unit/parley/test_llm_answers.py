@@ -13,7 +13,7 @@ from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.chat.tool_calls import build_reply_schema
 from actors.matching.job import MATCH
-from ingestion.extraction.grounding import ExtractionResponse
+from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
 from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
@@ -119,16 +119,9 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
 @pytest.mark.parametrize(
     ("job", "right", "wrong", "complaint"),
     [
-        ("extract", "big fan of", "really hate", "no <text> has these words"),
-        ("extract", "2026-03-12", "2026-02-30", "jury duty"),
-        ("extract", "0.3", "3", "from 0 to 1"),
-        ("extract", "[1]", "[2]", "no known entry with the number 2"),
-        ("extract", '"mediator"', '"friends"', "audience"),
         ("extract", '"olives"', r'"oli\u0000ves"', "NUL"),
         ("extract", '"olives"', r'"\ud83d"', "surrogate"),
         ("extract", '"olives"', '"\ud83d"', "surrogate"),
-        ("extract", '"dislike"', '"loathing"', "loathing"),
-        ("extract", "80", "NaN", "Eighty"),
         ("match", "4.2", "9", "from 0 to 5"),
         ("match", "4.2", "true", "rating"),
         ("match", "4.2", "null", "rating"),
@@ -169,6 +162,34 @@ async def test_wrong_content_gets_one_repair_and_is_never_cached(
 
 
 @pytest.mark.parametrize(
+    ("right", "wrong", "complaint"),
+    [
+        ("big fan of", "really hate", "no <text> has these words"),
+        ("2026-03-12", "2026-02-30", "jury duty"),
+        ("0.3", "3", "from 0 to 1"),
+        ("[1]", "[2]", "no known entry with the number 2"),
+        ('"mediator"', '"friends"', "audience"),
+        ('"dislike"', '"loathing"', "loathing"),
+        ("80", "NaN", "Eighty"),
+    ],
+)
+async def test_a_wrong_statement_gets_one_repair_and_is_never_cached(right: str, wrong: str, complaint: str) -> None:
+    def edit(text: str) -> str:
+        return text.replace(right, wrong)
+
+    willing = EditedModel(edit, stubborn=False)
+    assert await TESTS["extract"](willing) == []
+    assert complaint in willing.complaints[0]
+
+    stubborn = EditedModel(edit)
+    ledger = AsyncMock(**{"load_response.return_value": None})
+    with bind_scope(twin="ana"):
+        assert await TESTS["extract"](CachedModel(stubborn, ledger, "scripted")), "The loss is reported."
+    assert stubborn.requests == 2
+    ledger.save_response.assert_not_awaited()
+
+
+@pytest.mark.parametrize(
     "habit", ["indented", "Python", "no wrapper", "a wrapper", "curly delimiters", "encoded twice"]
 )
 def test_a_truncated_answer_never_passes(habit: str) -> None:
@@ -192,7 +213,8 @@ NUTS = '"kind": "allergy", "object": "nuts", "quote": "nuts"'
     ],
 )
 def test_a_misplaced_privacy_mark_is_kept(mark: str) -> None:
-    assert parse_answer(f'{{"statements": [{{{NUTS}, {mark}}}]}}', ExtractionResponse).statements[0].private is True
+    [claim] = parse_answer(f'{{"statements": [{{{NUTS}, {mark}}}]}}', ExtractionResponse).statements
+    assert parse_claim(claim).private is True
 
 
 @pytest.mark.parametrize(
@@ -212,7 +234,7 @@ def test_a_misplaced_privacy_mark_is_kept(mark: str) -> None:
 )
 def test_an_answer_that_may_hide_a_limit_or_a_mark_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match=r"."):
-        parse_answer(text.replace("NUTS", NUTS), ExtractionResponse)
+        list(map(parse_claim, parse_answer(text.replace("NUTS", NUTS), ExtractionResponse).statements))
 
 
 def test_an_empty_answer_has_many_forms_but_its_opposite_is_none_of_them() -> None:
