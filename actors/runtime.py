@@ -29,6 +29,7 @@ _OPTIONS = {
     "max_concurrency": 1000,
 }
 _PING_GROUP = "ping"  # a concurrency group of its own, so that a busy actor still responds
+_PING_TIMEOUT_S = 20.0  # While an actor loads a model or a native library, none of its threads can respond.
 _START_TIMEOUT_S = 180.0
 
 log = logging.getLogger(__name__)
@@ -73,7 +74,7 @@ class RayActor[T]:
         self._first_ping: Future[None] = Future()
         self._start_deadline = 0.0
         self._connect_once = SingleFlight(self._connect)
-        self._monitor = LivenessMonitor(self._ping)
+        self._monitor = LivenessMonitor(self._ping, answer_s=_PING_TIMEOUT_S)
 
     async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method and await its result. See `Actor.call` for the errors."""

@@ -199,7 +199,9 @@ class ApiClient:
 
     def ask(self, person: str, message: str, **body: Any) -> dict[str, Any]:
         """Send a chat message and return the committed answer. Without `session_id`, it gets its own session."""
-        return self.chat(person, message, **body).raise_for_status().json()
+        response = self.chat(person, message, **body)
+        assert response.is_success, response.text
+        return response.json()
 
     def stream_chat(self, person: str, message: str, **body: Any) -> list[ServerEvent]:
         """The whole stream of an answer."""

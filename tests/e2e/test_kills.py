@@ -4,6 +4,7 @@ import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from typing import Any
 
 import httpx
 import pytest
@@ -22,6 +23,16 @@ def kill(*pids: int) -> None:
         os.kill(pid, signal.SIGKILL)
 
 
+def ask_until_answered(client: ApiClient, uid: str, message: dict[str, str]) -> dict[str, Any]:
+    """Send a message again after each 503, as a client should. How long a restart takes depends on the machine."""
+
+    def attempt() -> dict[str, Any] | None:
+        response = client.chat(uid, QUESTION, **message)
+        return None if response.status_code == 503 else response.raise_for_status().json()
+
+    return wait_for(attempt, "the message is answered")
+
+
 def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("hydra")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
@@ -32,7 +43,7 @@ def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_serve
         request = []
         for start in range(0, len(messages), 4):
             request += [
-                pool.submit(ray_client.ask, uid, QUESTION, **message) for message in messages[start : start + 4]
+                pool.submit(ask_until_answered, ray_client, uid, message) for message in messages[start : start + 4]
             ]
             kill(*wait_for(lambda: ray_server.descendants("ray::TwinHost"), "a twin is running"))
         answers = [future.result() for future in request]
