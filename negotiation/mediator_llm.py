@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.mediator import Briefing, Mediator
-from negotiation.prompts import EXPLAIN_PROMPT, MEDIATE_PROMPT, PROPOSE_PROMPT, REVISE_PROMPT
+from negotiation.prompts import MEDIATE_PROMPT
 from parley.attributes import Category, OptionAttributes, Price, PriceUnit
 from parley.identity import derive_id
 from parley.issues import Issue
@@ -70,12 +70,8 @@ class MediatorText(Value):
 
 async def write_text(model: ChatModel, briefing: Briefing) -> DraftRecord:
     """Write a decision and its record in one call. Raises LlmError."""
-    prompt = [MEDIATE_PROMPT, PROPOSE_PROMPT if briefing.may_propose else EXPLAIN_PROMPT]
-    if briefing.review:
-        prompt.append(REVISE_PROMPT)
-
     data = {name: value for name, value in _present(briefing).items() if value}
-    messages = compose_prompt("\n\n".join(prompt), data)
+    messages = compose_prompt(MEDIATE_PROMPT, data)
     return await ask_and_read(model, messages, MediatorText, partial(_read_text, briefing))
 
 
@@ -85,6 +81,7 @@ def _present(briefing: Briefing) -> dict[str, object]:
     review = briefing.review
     zone = ZoneInfo(proposal.timezone)
     data: dict[str, object] = {
+        "job": "propose" if briefing.may_propose else "explain",
         "question": proposal.question,
         "asked_on": f"{proposal.asked_at.astimezone(zone):%A %Y-%m-%d}",
         "members": list(map(proposal.get_name, proposal.participants)),

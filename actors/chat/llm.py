@@ -14,22 +14,22 @@ from dataclasses import replace
 from pydantic import Field
 
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
-from actors.chat.prompts import COMMAND_PROMPT, SELECTION_PROMPT
-from actors.chat.rendering import (
-    EvidenceItem,
-    build_messages,
-    describe_command_state,
-    encode_line,
-    fit_history,
-    select_evidence,
-)
+from actors.chat.prompts import COMMAND_PROMPT, SELECTION_CONTEXT, SELECTION_PROMPT, UNDO_NOTE
+from actors.chat.rendering import EvidenceItem, build_messages, encode_line, fit_history, select_evidence
 from actors.chat.tool_calls import run_tool_round
 from actors.chat.workspace import join_results
 from actors.profile.citations import introduce_author
 from parley.chat import AnswerKind, PageLink
 from parley.commands import Command
 from parley.errors import LlmTooLarge, LlmUnusable
-from parley.llm.answers import UNUSABLE, ask_and_read, compose_prompt, request_repair, require_numbers
+from parley.llm.answers import (
+    UNUSABLE,
+    ask_and_read,
+    compose_conversation,
+    compose_prompt,
+    request_repair,
+    require_numbers,
+)
 from parley.llm.parser import require_storable
 from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
@@ -131,7 +131,11 @@ class LlmAnswerGenerator:
             question = command.question and copy_quote(command.question, request.command_text)
             return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
 
-        messages = compose_prompt(COMMAND_PROMPT + describe_command_state(request), request.command_text)
+        if request.can_undo:
+            turn = ChatMessage(role="user", content=request.command_text)
+            messages = compose_conversation(COMMAND_PROMPT, UNDO_NOTE, [turn])
+        else:
+            messages = compose_prompt(COMMAND_PROMPT, request.command_text)
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
@@ -156,14 +160,15 @@ async def select_with_llm(
     """Ask the LLM which of the first 150 candidates a command applies to. Raises LlmError."""
     numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
     lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
-    prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
+    context = SELECTION_CONTEXT.format(action=command.action, candidates=lines)
+    messages = compose_conversation(SELECTION_PROMPT, context, [ChatMessage(role="user", content=request.command_text)])
 
     def read(selected: SelectedTargets) -> Selection:
         """Resolve the selected numbers to their targets. Raises ValueError for an unknown number."""
         require_numbers(selected.ids, numbered, "candidate")
         return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
 
-    return await ask_and_read(model, compose_prompt(prompt, request.command_text), SelectedTargets, read)
+    return await ask_and_read(model, messages, SelectedTargets, read)
 
 
 class _CheckedOutput:

@@ -8,15 +8,13 @@ from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.prompts import (
-    ANSWER_PROMPT,
-    COMMANDS_NOTE,
-    DECISIONS_NOTE,
-    GUEST_NOTE,
+    ANSWER_CONTEXT,
+    GUEST_PROMPT,
+    NO_COMMAND_NOTE,
+    NO_TOOLS_NOTE,
     OMITTED_LIMITS_NOTE,
-    OWNER_NOTE,
-    OWNER_TOOLS_NOTE,
+    OWNER_PROMPT,
     SENDER_NOTE,
-    TOOLS_NOTE,
     UNDO_NOTE,
 )
 from actors.chat.workspace import ToolResult
@@ -24,6 +22,7 @@ from actors.profile.citations import cite_appointment, cite_calendar, cite_entri
 from actors.profile.voice import build_style_prompt
 from actors.selection import select_entries
 from parley.iterables import interleave, take_within
+from parley.llm.answers import compose_conversation
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import is_outdated
@@ -87,35 +86,30 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
 
 
 def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> list[ChatMessage]:
-    """Build the prompt. Items are numbered from 1. What is the same for everybody comes first, to be cached."""
+    """Build the prompt. Items are numbered from 1."""
     profile = request.profile
     now = request.now.astimezone(request.zone)
 
-    audience = OWNER_NOTE if request.is_owner else GUEST_NOTE
-    if request.command_text:
-        audience += COMMANDS_NOTE
-    if request.tools:
-        audience += TOOLS_NOTE + (OWNER_TOOLS_NOTE if request.is_owner else "")
-
-    system = ANSWER_PROMPT.format(
+    context = ANSWER_CONTEXT.format(
         name=profile.name,
         now=f"{format_day(now)}, {now:%H:%M}",
         timezone=profile.timezone,
         style=build_style_prompt(profile, request.style),
-        audience=audience,
         situation="\n".join(_describe_situation(request, items)),
         evidence="\n".join(encode_line({"id": str(number), **item.fields}) for number, item in enumerate(items, 1)),
     )
-    return [ChatMessage(role="system", content=system), *list_turns(request)]
+    return compose_conversation(OWNER_PROMPT if request.is_owner else GUEST_PROMPT, context, list_turns(request))
 
 
 def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -> Iterator[str]:
-    """Yield the prompt's lines on this message: who writes, and any notes on decisions, undo and omitted limits."""
+    """Yield the prompt's lines on this message: who writes, and notes on tools, commands and omitted limits."""
     yield SENDER_NOTE.format(sender=request.profile.name if request.is_owner else request.asker)
-    if request.decisions:
-        yield DECISIONS_NOTE
-    if request.command_text and (state := describe_command_state(request)):
-        yield state.strip()
+    if not request.tools:
+        yield NO_TOOLS_NOTE
+    if request.is_owner and not request.command_text:
+        yield NO_COMMAND_NOTE
+    if request.command_text and request.can_undo:
+        yield UNDO_NOTE
     if not {entry.id for entry in request.profile.limits} <= {item.evidence.id for item in items}:
         yield OMITTED_LIMITS_NOTE
 
@@ -136,11 +130,6 @@ def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[Ch
 def list_turns(request: AnswerRequest) -> list[ChatMessage]:
     """Return the conversation so far, and then the new message."""
     return [*request.history, ChatMessage(role="user", content=request.message)]
-
-
-def describe_command_state(request: AnswerRequest) -> str:
-    """Return the prompt's sentence that forgetting can still be undone, if so. It never says what was forgotten."""
-    return UNDO_NOTE if request.can_undo else ""
 
 
 def encode_line(fields: Mapping[str, object]) -> str:

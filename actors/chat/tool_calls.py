@@ -8,12 +8,12 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, ValidationError, create_model
 
 from actors.chat.interface import AnswerRequest, ToolRunner
-from actors.chat.prompts import TOOLS_PROMPT
+from actors.chat.prompts import TOOLS_CONTEXT, TOOLS_PROMPT
 from actors.chat.rendering import encode_line, list_turns, select_evidence
 from actors.chat.workspace import GUEST_TOOLS, OWNER_TOOLS
-from parley.llm.answers import ask
+from parley.llm.answers import ask, compose_conversation
 from parley.llm.parser import describe_problem
-from parley.ports import ChatMessage, ChatModel, Tool
+from parley.ports import ChatModel, Tool
 from parley.profile.description import format_day
 from parley.records import Value
 
@@ -34,8 +34,8 @@ async def run_tool_round(
     found = select_evidence(request, evidence_tokens) if request.results else ()
     data = [*await runner.list_targets(request), *(item.fields for item in found)]
     today = format_day(request.now.astimezone(request.zone))
-    prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
-    messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]
+    context = TOOLS_CONTEXT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
+    messages = compose_conversation(TOOLS_PROMPT, context, list_turns(request))
 
     reply = await ask(model, messages, build_reply_schema(tools))
     for call in reply.calls[:_MAX_CALLS]:

@@ -21,8 +21,6 @@ from actors.matching.context import (
 )
 from actors.matching.prompts import (
     CHECK_PROMPT,
-    CONVERSATION_NOTE,
-    DEBATE_NOTE,
     JUDGE_PROMPT,
     PLAN_PROMPT,
     CheckedText,
@@ -159,10 +157,6 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Scree
         return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
 
     prompt = PLAN_PROMPT if request.plan_title else JUDGE_PROMPT
-    if request.conversation:
-        prompt += CONVERSATION_NOTE
-    if request.debate:
-        prompt += DEBATE_NOTE
     return await ask_and_read(model, build_messages(prompt, request, data), Judgements, read)
 
 

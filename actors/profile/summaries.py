@@ -247,7 +247,7 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
         for number, sentence in enumerate(sentences, 1)
     )
     fenced = "\n".join(line.replace("<", "\\u003c").replace(">", "\\u003e") for line in lines)
-    return compose_prompt(SESSION_SUMMARY_PROMPT.format(name=name), f"<said>\n{fenced}\n</said>")
+    return compose_prompt(SESSION_SUMMARY_PROMPT, f"The person is {name}.\n<said>\n{fenced}\n</said>")
 
 
 async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:

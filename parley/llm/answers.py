@@ -8,7 +8,7 @@ from functools import partial
 from parley.errors import LlmUnusable, RequestError
 from parley.llm.cached import CachedModel
 from parley.llm.parser import describe_problem, make_storable, parse_answer
-from parley.llm.prompts import EMPTY_ANSWER, REPAIR_REQUEST
+from parley.llm.prompts import CONTEXT_RECEIVED, EMPTY_ANSWER, REPAIR_REQUEST
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -18,9 +18,20 @@ UNUSABLE = "The LLM's answer was unusable, also after a repair."
 
 
 def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequence[object]) -> list[ChatMessage]:
-    """Return a system message with the instructions, and a user message with the data: a text as it is, else JSON."""
+    """Return a system message with the instructions, and a user message with the data: a text as it is, else JSON.
+
+    The instructions must be a constant, because providers cache them. All that varies belongs in the data.
+    """
     content = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False, separators=(",", ":"))
     return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]
+
+
+def compose_conversation(instructions: str, context: str, turns: Sequence[ChatMessage]) -> list[ChatMessage]:
+    """Return constant instructions, the context of a conversation, and its turns.
+
+    The context gets an exchange of its own, so that it does not run into the person's first message.
+    """
+    return [*compose_prompt(instructions, context), ChatMessage(role="assistant", content=CONTEXT_RECEIVED), *turns]
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:

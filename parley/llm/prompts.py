@@ -24,6 +24,9 @@ EMPTY_ANSWER = "(nothing)"
 OMITTED_MESSAGES = "(Earlier messages are omitted.)"
 """Opens a conversation that would otherwise start with the assistant's turn."""
 
+CONTEXT_RECEIVED = "(Ready for the conversation.)"
+"""The assistant's turn between the context of a conversation and its first message."""
+
 PROBE = "Reply with the word OK."
 """Tests whether an endpoint works at all. Nobody reads the answer."""
 

@@ -154,7 +154,7 @@ async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs
     [[mention]] = await extractor.find(["We met in Lisbon."])
     await extractor.close()
     assert mention.text == "Lisbon"
-    assert {len(prompt.messages) for prompt in server.prompts} == {2}, "A repair adds two messages."
+    assert "That does not fit" not in str(server.prompts)
 
 
 @pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL + OTHER_MODELS, ids=str)

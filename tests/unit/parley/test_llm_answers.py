@@ -73,10 +73,13 @@ class EditedModel:
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         require_storable("".join(message.content for message in messages))
         self.requests += 1
-        self.complaints += [message.content for message in messages[3:]]
-        right = find_right_answer(schema.__name__ if schema else None, messages[1].content)
+        is_repair = messages[-1].content.startswith("That does not fit")
+        if is_repair:
+            self.complaints.append(messages[-1].content)
+        asked = messages[-3] if is_repair else messages[-1]
+        right = find_right_answer(schema.__name__ if schema else None, asked.content)
         answer = self._edit_json(right) if schema else self._edit_text(right)
-        if answer == right or (messages[3:] and not self._stubborn):
+        if answer == right or (is_repair and not self._stubborn):
             return right
         self.edited.append(answer)
         return answer

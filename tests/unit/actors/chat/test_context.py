@@ -31,7 +31,7 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
 async def test_the_prompt_ends_with_the_whole_conversation() -> None:
     world = make_world(model := ScriptedModel("Any allergies? [chat]", "What else? [chat]"))
     await world.chat("ana", "Interview me.", "I would rather not say.", *["No idea."] * 8)
-    turns = model.prompts[-1].rpartition("</evidence>\n")[2].splitlines()
+    turns = model.prompts[-1].rpartition("</evidence>\n")[2].splitlines()[1:]
     assert turns[:3] == ["Interview me.", "Any allergies?", "I would rather not say."]
     assert len(turns) == 19
 

@@ -22,7 +22,7 @@ from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, 
 
 
 def build_prompt(request: AnswerRequest, tokens: int = 8_000) -> str:
-    return build_messages(request, select_evidence(request, tokens))[0].content
+    return build_messages(request, select_evidence(request, tokens))[1].content
 
 
 async def test_one_call_streams_the_answer_without_citations_or_copied_footnotes() -> None:
@@ -39,10 +39,8 @@ async def test_one_call_streams_the_answer_without_citations_or_copied_footnotes
 def test_the_instructions_are_the_same_for_everybody_at_any_time() -> None:
     first = make_request("Hi?")
     profile = first.profile.replace(name="Zoe", timezone="Asia/Tokyo")
-    second = replace(first, profile=profile, now=NOW + timedelta(days=3), can_undo=True)
-    instructions = build_prompt(first).partition("Ana")[0]
-    assert "[command]" in instructions
-    assert build_prompt(second).startswith(instructions)
+    second = replace(first, profile=profile, now=NOW + timedelta(days=3), command_text="")
+    assert build_messages(first, [])[0] == build_messages(second, [])[0]
 
 
 async def test_a_prompt_that_is_too_large_is_shortened_and_keeps_the_allergy() -> None:
