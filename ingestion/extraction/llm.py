@@ -1,5 +1,6 @@
 """Extract typed statements with an LLM. It sees all of the text, and alone decides what the text means."""
 
+import asyncio
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -20,12 +21,15 @@ from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
+from parley.system.concurrency import finish_all
 from parley.text.credentials import has_credentials
 from parley.text.sentences import has_question_mark
 
-MAX_BATCH_CHARS = 10_000
-MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions cost as much as 250 messages.
-_MAX_FRAGMENT_CHARS = 25
+MAX_BATCH_CHARS = 25_000
+"""At three times the statements of a usual chat, the answer still fits the default limit of 8,000 tokens."""
+PARALLEL_BATCHES = 8
+"""For one person. It is a quarter of an endpoint's initial concurrency, which leaves room for chats and rooms."""
+_MAX_FRAGMENT_CHARS = 60
 _MIN_SPLIT_CHARS = 400
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
@@ -35,7 +39,7 @@ _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file
 async def extract_batches(
     model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[Statement] = ()
 ) -> list[GroundedBatch]:
-    """Return one result per request, in text order. No request depends on another.
+    """Return one result per request, in text order. No request depends on another, so several run at once.
 
     Statements may supersede `known` entries, except those of an import, for which the LLM is shown none.
     A request is repeated in two halves if it is too long, if its response is cut off, or if a quote fits two files.
@@ -43,7 +47,21 @@ async def extract_batches(
     Raises:
         LlmError: If a request fails or its response is invalid.
     """
-    pending = deque(_build_batches(texts, author))
+    slots = asyncio.Semaphore(PARALLEL_BATCHES)
+
+    async def read(segments: list[Segment]) -> list[GroundedBatch]:
+        async with slots:
+            return await _read_batch(model, segments, author, known)
+
+    results = await finish_all(map(read, _build_batches(texts, author)))
+    return [batch for result in results for batch in result]
+
+
+async def _read_batch(
+    model: ChatModel, whole: list[Segment], author: Author, known: Sequence[Statement]
+) -> list[GroundedBatch]:
+    """Ask the LLM about a batch, in halves if necessary."""
+    pending = deque([whole])
     batches: list[GroundedBatch] = []
     while pending:
         segments = pending.popleft()
@@ -97,7 +115,7 @@ async def _request(
 
 
 def trim_context(message: SourceText) -> SourceText:
-    """Drop the context of a message in a bulk import, to save tokens.
+    """Drop the context of a message in a large import, to save tokens.
 
     Earlier messages stay if they ask something, or if this one is a reply or cannot stand alone ("me too").
     """
@@ -107,14 +125,17 @@ def trim_context(message: SourceText) -> SourceText:
     return message.replace(context="", question=message.question if is_reply else "")
 
 
+def measure_text(text: str) -> int:
+    """Return the characters that a text takes in a request, with its markup.
+
+    One of several bytes counts as several: Chinese takes more tokens than English of its length, and says more.
+    """
+    return len(text.encode(errors="replace")) + _TAG_CHARS
+
+
 def measure_source(source: SourceText) -> int:
     """Return the characters that a text takes in a request, with its context and markup."""
-    return len(source.text) + len(source.question) + len(source.context) + _TAG_CHARS
-
-
-def _measure_segment(segment: Segment) -> int:
-    """Return the characters that a part of a text takes in a request."""
-    return measure_source(segment.parent.source) - len(segment.parent.text) + len(segment.text)
+    return measure_text(source.context + source.question + source.text)
 
 
 def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list[Segment]]:
@@ -124,13 +145,12 @@ def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list
     for index, source in enumerate(texts):
         start, end = source.part or (0, len(source.text))
         whole = Segment(IndexedText(index, source, author), start, end)
-        limit = MAX_HISTORY_BATCH_CHARS if source.is_imported else MAX_BATCH_CHARS
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
 
-            size = _measure_segment(segment)
-            if batch and total + size > limit:
+            size = measure_text(source.context + source.question + segment.text)
+            if batch and total + size > MAX_BATCH_CHARS:
                 yield batch
                 batch = []
                 total = 0

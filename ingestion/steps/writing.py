@@ -16,7 +16,7 @@ from ingestion.events.normalise import mark_private
 from ingestion.events.statements import build_statement_events
 from ingestion.events.upload import build_event
 from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
-from ingestion.extraction.llm import measure_source, trim_context
+from ingestion.extraction.llm import measure_source, measure_text, trim_context
 from ingestion.parsers.base import Item
 from ingestion.replacements.store import ReplacementStore
 from ingestion.steps.parsing import ParsedFile
@@ -198,7 +198,7 @@ class FileWriter:
         sizes: dict[str, int] = {}
         for item in items:
             if text := self._plan.item_texts.get(item):
-                sizes[build_item_id(item)] = measure_source(trim_context(text) if self._plan.is_bulk else text)
+                sizes[build_item_id(item)] = measure_source(trim_context(text))
         return sizes
 
     async def _queue_items(
@@ -240,4 +240,4 @@ def _measure_chunk(chunk: ChunkImported) -> int:
     """Return the length of the text that extraction reads in a chunk. Of a calendar, that is only the notes."""
     if chunk.is_calendar:
         return sum(note.end - note.start for note in chunk.notes)
-    return len(chunk.text)
+    return measure_text(chunk.text)

@@ -278,23 +278,23 @@ WITH added AS (
 SELECT FROM added;
 
 -- name: waiting_messages
-SELECT id::text, sha256, state FROM text_queue
+SELECT id::text, sha256, state, chars, 'told', false FROM text_queue
 WHERE person = %(person)s AND sha256 IS NULL AND state = 'waiting' ORDER BY version LIMIT %(limit)s;
 
--- A file is read once all of it is journaled. The last row may overfill the batch, except in a bulk import.
+-- A file is read once all of it is journaled. The end of a document counts as its newest part.
 -- name: next_file_texts
 WITH due AS (
-    SELECT *, max(written_at) OVER (PARTITION BY sha256) AS newest,
-           chars::float / CASE WHEN is_bulk THEN %(bulk_chars)s::int ELSE %(chars)s::int END AS share
-    FROM text_queue
-    WHERE person = %(person)s AND state IN ('waiting', 'again') AND sha256 IN (
+    SELECT q.id, q.sha256, q.state, q.chars, q.written_at, q.version,
+           coalesce(u.connection, q.transaction_id) AS source,
+           coalesce(u.queued_chars, 0) > %(large_chars)s AS is_of_large_import
+    FROM text_queue q LEFT JOIN upload u USING (person, transaction_id)
+    WHERE q.person = %(person)s AND q.state IN ('waiting', 'again') AND q.sha256 IN (
         SELECT f.sha256 FROM upload u JOIN upload_file f ON f.upload = u.id
         WHERE u.person = %(person)s AND (f.version IS NOT NULL OR f.state = 'failed'))
 ), ranked AS (
-    SELECT *, sum(share) OVER queue AS filled, row_number() OVER queue AS number FROM due
-    WINDOW queue AS (ORDER BY state = 'again', newest DESC, sha256, written_at DESC, version))
-SELECT id::text, sha256, state FROM ranked
-WHERE number = 1 OR filled <= 1 OR (filled - share < 1 AND NOT is_bulk) ORDER BY number;
+    SELECT *, sum(chars) OVER queue - chars AS ahead, row_number() OVER queue AS number FROM due
+    WINDOW queue AS (ORDER BY state = 'again', is_of_large_import, written_at DESC, sha256, version DESC))
+SELECT id::text, sha256, state, chars, source, is_of_large_import FROM ranked WHERE ahead < %(chars)s ORDER BY number;
 
 -- name: has_older_text
 SELECT FROM text_queue
@@ -317,12 +317,13 @@ SELECT key FROM event
 WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
   AND file_of(payload) IN (SELECT file_of(payload) FROM texts WHERE kind = 'chunk_imported');
 
--- name: file_of_queued_text
-SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
+-- name: files_of_queued_texts
+SELECT DISTINCT ON (f.sha256)
+       f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
 FROM event e
 JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
-WHERE e.id = %(id)s ORDER BY f.transaction_id <> e.transaction_id, f.number LIMIT 1;
+WHERE e.id = ANY(%(ids)s::uuid[]) ORDER BY f.sha256, f.transaction_id <> e.transaction_id, f.number;
 
 -- name: remove_queued_texts
 DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);
@@ -342,16 +343,21 @@ UPDATE text_queue SET state = 'waiting'
 WHERE person = %(person)s AND state = 'failed'
   AND sha256 IS NOT DISTINCT FROM (SELECT sha256 FROM upload_file WHERE upload = %(upload)s AND place = %(place)s);
 
--- The file is ingested only once the new statements are projected too.
--- name: extend_file
+-- The files are ingested only once the new statements are projected too.
+-- name: extend_files
 UPDATE upload_file SET version = greatest(version, (SELECT head FROM stream WHERE address = 'twin/' || %(person)s)),
-                       has_held_entries = has_held_entries OR %(has_held_entries)s
-WHERE upload = %(upload)s AND place = %(place)s AND version IS NOT NULL AND state = 'reading';
+                       has_held_entries = has_held_entries OR sha256 = ANY(%(held)s::text[])
+WHERE (upload, place) IN (SELECT * FROM unnest(%(uploads)s::text[], %(places)s::int[]))
+  AND version IS NOT NULL AND state = 'reading';
 
 -- name: files_with_held_entries
 SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, u.connection
 FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE f.has_held_entries AND u.person = %(person)s ORDER BY f.number;
+
+-- name: small_upload_with_held_entries
+SELECT FROM upload_file f JOIN upload u ON u.id = f.upload
+WHERE f.has_held_entries AND u.person = %(person)s AND u.queued_chars <= %(large_chars)s LIMIT 1;
 
 -- The files are ingested only once their links are projected too. One that is queued again has no version.
 -- name: files_consolidated

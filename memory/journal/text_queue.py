@@ -34,11 +34,21 @@ type TextState = Literal["waiting", "paused", "skipped", "offline", "again", "fa
 
 
 class QueuedText(Value):
-    """The journal ID of a text, and the hash of its file. A message has no file."""
+    """A text in the queue.
+
+    Attributes:
+        id: Its journal ID.
+        sha256: The hash of its file. None for a message.
+        chars: What it takes in a request.
+        source: The same for all texts of one upload or connection.
+    """
 
     id: str
     sha256: str | None
     state: TextState
+    chars: int
+    source: str
+    is_of_large_import: bool
 
 
 class QueuedFile(FileKey):
@@ -123,15 +133,14 @@ class TextQueue:
             QueuedText, "waiting_messages", person=self._person, limit=_MESSAGES_PER_BATCH
         )
 
-    async def list_file_texts(self, chars: int, bulk_chars: int) -> list[QueuedText]:
-        """List the next batch of imported texts to read, newest first, with second readings last.
+    async def list_file_texts(self, chars: int) -> list[QueuedText]:
+        """List the next imported texts to read, until they have `chars` characters.
 
-        A batch has about `chars` characters, or up to `bulk_chars` of a bulk import.
+        Small uploads come first, then large imports, then second readings. Within each, the newest text is first.
         """
-        rows = await self._postgres.fetch_all(
-            "next_file_texts", person=self._person, chars=chars, bulk_chars=bulk_chars
+        return await self._postgres.fetch_records(
+            QueuedText, "next_file_texts", person=self._person, chars=chars, large_chars=LARGE_IMPORT_CHARS
         )
-        return [parse_row(QueuedText, row) for row in rows]
 
     async def has_waiting(self) -> bool:
         """Return whether any text waits for its first reading."""
@@ -147,29 +156,41 @@ class TextQueue:
         rows = await self._postgres.fetch_all("keys_of_queued_texts", person=self._person, ids=[*ids])
         return [key for (key,) in rows]
 
-    async def find_file(self, id: str) -> QueuedFile | None:
-        """Return the file of a text. None for a message, and for what was erased."""
-        return await self._postgres.fetch_record(QueuedFile, "file_of_queued_text", person=self._person, id=id)
+    async def list_files(self, ids: Collection[str]) -> list[QueuedFile]:
+        """List the files of these texts. A message has none, and neither has what was erased."""
+        return await self._postgres.fetch_records(QueuedFile, "files_of_queued_texts", person=self._person, ids=[*ids])
 
     async def finish(
         self,
-        file: FileKey,
-        ids: Collection[str],
-        state: TextState | None,
+        files: Sequence[FileKey],
+        states: Mapping[str, TextState | None],
         connection: Connection,
         written: Sequence[StoredEvent],
     ) -> None:
-        """Give a file's texts a new `state`, or dequeue them for None, in the transaction that stores their entries.
+        """Give texts their new `states` by ID, or dequeue them for None, in the transaction that stores their entries.
 
-        The file then counts as ingested only once those entries are consolidated and projected too.
+        Their `files` then count as ingested only once those entries are consolidated and projected too.
         """
-        await mark_texts(connection, ids, state)
-        is_held = any(stated.is_held for stated in select_events(written, PreferenceStated))
-        await connection.execute(SQL["extend_file"], dict(file) | {"person": self._person, "has_held_entries": is_held})
+        for state in set(states.values()):
+            await mark_texts(connection, [id for id in states if states[id] == state], state)
+
+        held = [stated.statement.span for stated in select_events(written, PreferenceStated) if stated.is_held]
+        values = {
+            "person": self._person,
+            "uploads": [file.upload for file in files],
+            "places": [file.place for file in files],
+            "held": list({span.document for span in held if span}),
+        }
+        await connection.execute(SQL["extend_files"], values)
 
     async def list_unconsolidated(self) -> list[QueuedFile]:
         """List the files whose import waits for their entries to be consolidated, oldest first."""
         return await self._postgres.fetch_records(QueuedFile, "files_with_held_entries", person=self._person)
+
+    async def has_small_unconsolidated(self) -> bool:
+        """Return whether any of those files is not part of a large import."""
+        values = {"person": self._person, "large_chars": LARGE_IMPORT_CHARS}
+        return await self._postgres.fetch_one("small_upload_with_held_entries", **values) is not None
 
     async def mark_consolidated(self) -> None:
         """Let the import of those files end."""

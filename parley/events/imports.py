@@ -152,7 +152,7 @@ class ItemImported(_TextImported):
         listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
         confidential: A request for secrecy in its conversation covers it.
-        is_bulk: It is one of very many, on which fewer LLM tokens are spent.
+        is_bulk: It is one of very many, which are left to the queue even without an LLM.
     """
 
     kind: Literal["item_imported"] = "item_imported"

@@ -7,7 +7,7 @@ own, while a peer that hangs is given up within seconds.
 import asyncio
 import random
 import time
-from collections.abc import Awaitable, Callable, Coroutine, Generator, Hashable, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Generator, Hashable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar, copy_context
@@ -232,6 +232,19 @@ def share_calls[Key: Hashable, Result](load: Callable[[Key], Awaitable[Result]])
         return [results[key] for key in keys]
 
     return Batcher(run)
+
+
+async def finish_all[T](work: Iterable[Awaitable[T]]) -> list[T]:
+    """Await work concurrently, and return its results in order. The first error is raised once all of it has ended.
+
+    A task group would cancel the rest, and so lose answers that are paid for.
+    """
+    results: list[T] = []
+    for result in await asyncio.gather(*work, return_exceptions=True):
+        if isinstance(result, BaseException):
+            raise result
+        results.append(result)
+    return results
 
 
 async def run_scoring[*A, T](work: Callable[[*A], T], *args: *A) -> T:

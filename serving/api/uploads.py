@@ -9,7 +9,7 @@ from typing import Annotated, BinaryIO, Literal
 from pydantic import ConfigDict, Field
 
 from ingestion.extraction.grounding import ExtractionResponse
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
+from ingestion.extraction.llm import MAX_BATCH_CHARS
 from ingestion.extraction.prompts import SYSTEM_PROMPT
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.listings import Listings
@@ -275,8 +275,7 @@ async def _present_upload(services: Services, status: StoredUpload) -> UploadSta
 def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
     """Estimate the LLM tokens for reading these files together, times `share`. Thinking and retries are not counted."""
     chars = sum(file.chars for file in files)
-    batches = (file.chars / (MAX_HISTORY_BATCH_CHARS if file.is_bulk else MAX_BATCH_CHARS) for file in files)
-    requests = math.ceil(sum(batches))
+    requests = math.ceil(chars / MAX_BATCH_CHARS)
     overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content)
     read = (chars * (1 + _CONSOLIDATION_PER_CHAR) + requests * overhead) / _CHARS_PER_TOKEN
     written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN

@@ -1,6 +1,7 @@
-"""The job that drains a person's queue, one batch per step: their messages first, then their files, newest first.
+"""The job that drains a person's queue, step by step: their messages first, then their files, newest first.
 
-With an LLM, other steps consolidate their entries: now and then during an import, and at its end.
+With an LLM, a step reads several batches at once, and journals each as soon as it is answered. Other steps consolidate
+the entries: now and then during a large import, and at the end of any.
 
 A batch that fails is halved until the texts at fault are found. Those become a dead letter, and count as unread.
 
@@ -28,7 +29,7 @@ from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_te
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, trim_context
+from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES, trim_context
 from ingestion.replacements.store import ReplacementStore
 from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
@@ -44,6 +45,7 @@ from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.profile.unread import MAX_LISTED_FAILURES
 from parley.profile.withheld import fingerprint_statements
+from parley.system.concurrency import finish_all
 from parley.system.log import bind_scope
 from serving.composition import Adapters
 
@@ -53,7 +55,7 @@ MAX_FAILURES_IN_A_ROW = 15
 """A batch, its halves, quarters and eighths. If all fail, the fault is not that of a few texts."""
 _OFFLINE_BATCH_CHARS = 500_000
 _LINGER_S = 0.2  # for a further upload
-_MAX_GATHER_S = 3.0  # for files that are still being parsed
+_MAX_GATHER_S = 10.0  # for files that are still being parsed
 
 type Batch = Sequence[QueuedText]
 
@@ -64,6 +66,25 @@ def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
     for text in texts:
         groups[text.sha256].append(text)
     return list(groups.values())
+
+
+def pack_batches(texts: Sequence[QueuedText], max_chars: int) -> list[Batch]:
+    """Pack texts in order into batches of up to `max_chars`, each of one source and one state.
+
+    Sources are released to different projects, so a wording must not draw on another.
+    """
+    batches: list[Batch] = []
+    latest: dict[tuple[str, TextState], list[QueuedText]] = {}
+    room: dict[tuple[str, TextState], int] = {}
+    for text in texts:
+        kind = (text.source, text.state)
+        if kind not in latest or text.chars > room[kind]:
+            latest[kind] = []
+            room[kind] = max_chars
+            batches.append(latest[kind])
+        latest[kind].append(text)
+        room[kind] -= text.chars
+    return batches
 
 
 class FileReader:
@@ -90,11 +111,11 @@ class FileReader:
         if not texts:
             return
 
-        is_bulk = any(text.is_bulk for text in texts)
-        if is_bulk and self._has_llm:  # It takes long, and a worker can find its named entities meanwhile.
-            await self._adapters.names.schedule(self._author.uid)
-
         sources = list(self._list_sources(texts))
+        if self._has_llm and batch[0].is_of_large_import:
+            sources = list(map(trim_context, sources))
+            await self._adapters.names.schedule(self._author.uid)  # A worker can find named entities meanwhile.
+
         projects = await self._adapters.registry.list_person_projects(self._author.uid)
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
 
@@ -104,14 +125,15 @@ class FileReader:
                 extraction = await self._extractor.extract(sources, author, known)
             else:
                 newest = max(source.written_at for source in sources)
+                is_bulk = any(text.is_bulk for text in texts)
                 is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
                 sources = [source.replace(ahead_of_history=is_ahead) for source in sources]
                 extraction = await read_offline(sources, author, self._history, self._fold_entries)
 
-        if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
-            await self._adapters.documents.report_cautions(file, extraction.cautions)
-        for queued in group_by_file(batch):
-            await self._commit(queued, texts, extraction, None if self._has_llm else "offline")
+        if extraction.cautions:
+            for file in await self._queue.list_files([texts[-1].id]):
+                await self._adapters.documents.report_cautions(file, extraction.cautions)
+        await self._commit(batch, texts, extraction, None if self._has_llm else "offline")
 
     async def set_aside(self, failed: Sequence[QueuedText]) -> None:
         """Put texts of one file on the person's list of unread text."""
@@ -133,9 +155,8 @@ class FileReader:
         """Yield each text as the extractor's input, with its project and a number for its file."""
         numbers: dict[str, int] = {}
         for text in texts:
-            source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
             number = numbers.setdefault(text.sha256, len(numbers))
-            yield source.mark_imported(self._adapters.clock.now()).replace(
+            yield text.source.mark_imported(self._adapters.clock.now()).replace(
                 file=number, project=text.stored.event.project
             )
 
@@ -152,30 +173,42 @@ class FileReader:
     async def _commit(
         self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
     ) -> None:
-        """Journal the statements extracted from one file, merged with what the person has changed meanwhile.
+        """Journal the statements extracted from the `queued` texts, in one commit for all files of an upload.
 
-        `queued` are that file's texts, and `texts` all from which `extraction` was made. The former get `state` in the
-        same transaction, or leave the queue for None.
+        The texts get `state` in the same commit, or leave the queue for None.
         """
+        found: dict[StoredText, list[ExtractedStatement]] = {text: [] for text in texts}
+        for extracted in extraction.statements:
+            found[texts[extracted.source]].append(extracted)
+
+        by_upload: defaultdict[str, list[QueuedFile]] = defaultdict(list)  # A connection has many uploads.
+        for file in await self._queue.list_files({text.id for text in texts}):
+            by_upload[file.transaction_id].append(file)
+
+        for files in by_upload.values():
+            hashes = {file.sha256 for file in files}
+            of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
+            await self._commit_upload(files, of_upload, state, is_rereading=queued[0].state == "again")
+
+    async def _commit_upload(
+        self,
+        files: Sequence[QueuedFile],
+        found: Mapping[StoredText, Sequence[ExtractedStatement]],
+        state: TextState | None,
+        *,
+        is_rereading: bool,
+    ) -> None:
+        """Journal what was `found` in some files of one upload, merged with what the person has changed meanwhile."""
         adapters = self._adapters
         uid = self._author.uid
-        now = self._adapters.clock.now()
+        now = adapters.clock.now()
+        project = files[0].project
+        transaction = files[0].transaction_id
 
-        file_texts = [text for text in texts if text.sha256 == queued[0].sha256]
-        found: dict[StoredText, list[ExtractedStatement]] = {text: [] for text in file_texts}
-        for extracted in extraction.statements:
-            origin = texts[extracted.source]
-            if origin in found:
-                found[origin].append(extracted)
-
+        may_share = state != "failed" and project in await adapters.registry.get_memberships(uid)
+        fields = {"person": self._author, "size": 0, "project": project if may_share else None}
+        uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
         ids = {text.id for text in found}
-        file = await self._queue.find_file(min(ids)) if ids else None
-        if file is None:
-            return
-
-        may_share = state != "failed" and file.project in await adapters.registry.get_memberships(uid)
-        fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
-        upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
         keys = await self._queue.list_keys(ids)
 
         async def plan(query: EventQuery) -> list[NewEvent]:
@@ -183,37 +216,43 @@ class FileReader:
 
             Raises a retryable SyncError if some of the text was forgotten or erased meanwhile.
             """
-            statements = [extracted.statement for extracted in extraction.statements]
+            statements = [extracted.statement for of_text in found.values() for extracted in of_text]
             sources = [text.source for text in found]
-            events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
+            events = await FileQueries(query, uid).read_claims(statements, sources, uploads.keys(), keys)
             claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
 
             stated = {text: text.list_statements(extracted, claims) for text, extracted in found.items()}
-            update = _ProfileUpdate(self._fold(events), claims, file, upload, now)
+            update = _ProfileUpdate(self._fold(events), claims, project, uploads, now)
             if state == "failed":
                 return list(update.add_unread(stated))
-            return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_events()]
+            return [*update.merge(stated, is_rereading=is_rereading), *claims.build_silencing_events()]
 
-        finish = partial(self._queue.finish, file, ids, state)
-        await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
-        if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
-            replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(upload.timezone), now)
-            await replacements.link_file(file.sha256, file.transaction_id)
+        finish = partial(self._queue.finish, files, dict.fromkeys(ids, state))
+        await adapters.journal.transact(self._stream, plan, transaction, finish)
+
+        replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(self._author.timezone), now)
+        for calendar in {text.sha256 for text in found if text.is_calendar_note}:
+            await replacements.link_file(calendar, transaction)  # An earlier export keeps the entries that it repeats.
 
 
 class _ProfileUpdate:
-    """Builds the events for what was found in one file."""
+    """Builds the events for what was found in files that were given to one `project`. `uploads` has them by SHA-256."""
 
     def __init__(
-        self, fold: ProfileFold, claims: ClaimHistory, file: QueuedFile, upload: UploadContext, now: datetime
+        self,
+        fold: ProfileFold,
+        claims: ClaimHistory,
+        project: str | None,
+        uploads: Mapping[str, UploadContext],
+        now: datetime,
     ) -> None:
         self._fold = fold
         self._claims = claims
-        self._file = file
-        self._upload = upload
+        self._project = project
+        self._uploads = uploads
         self._now = now
         self._index = StatementIndex(fold.statements)
 
@@ -223,7 +262,7 @@ class _ProfileUpdate:
             known = {own.key for own in text.select_own(self._index).values()}
             for statement in statements:
                 if statement.key not in known:
-                    yield text.build_event(statement, self._upload)
+                    yield text.build_event(statement, self._uploads[text.sha256])
 
     def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
         """Yield the events that add each text's new statements, and retract the earlier ones that they replace.
@@ -234,25 +273,26 @@ class _ProfileUpdate:
             is_rereading: Whether the texts were read offline before, so that their project already has its copies.
         """
         for text, statements in found.items():
+            upload = self._uploads[text.sha256]
             old = text.select_own(self._index)
             added, retracted = merge_readings(old, statements, self._fold.state.corrected)
             if any(statement.private for statement in statements):
                 yield from hide_successors(statements, self._fold, self._now)
 
             for statement in added:
-                new = text.build_event(statement, self._upload)
+                new = text.build_event(statement, upload)
                 yield new
-                if statement.private and self._file.project and (old or is_rereading):
-                    yield self._withhold(new, self._file.project)
+                if statement.private and self._project and (old or is_rereading):
+                    yield self._withhold(new, self._project)
 
             if retracted:
                 key = f"retracted:reread:{hash_parts(*retracted)}"
-                yield build_event(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
+                yield build_event(upload.person, key, self._now, Retracted(ids=tuple(retracted)))
 
             stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
             if not is_rereading:
                 withheld = [statement for statement in stated if statement.private]
-                yield from text.build_project_copies(self._upload, withheld, self._claims)
+                yield from text.build_project_copies(upload, withheld, self._claims)
 
     def _withhold(self, stated: NewEvent[PreferenceStated], project: str) -> NewEvent:
         """Build the event that hides a private statement's sentences from a project.
@@ -297,43 +337,65 @@ class QueueReader:
         batch = await self._queue.list_messages()
         if batch:
             await self._read_batch(batch, read, set_aside)
+            await self._end_step()
         return bool(batch)
 
     async def read_files(self, twin: TwinHandle | None = None) -> bool:
-        """Consolidate entries if that is due, or else read a batch of imported text. Return whether it did either.
+        """Consolidate entries if that is due, or else read batches of imported text. Return whether it did either.
 
         An LLM needs the `twin`. Once no text is left, the files that wait to be shared are queued again.
         """
         if self._model:
             await self._wait_for_further_files()
-            batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)
+            batches = await self._list_batches(PARALLEL_BATCHES, MAX_BATCH_CHARS)
         else:
             await self._report_not_compared(await self._queue.list_unconsolidated())
             await self._queue.mark_consolidated()
             await self._queue.move("again", "offline")
-            batch = await self._queue.list_file_texts(_OFFLINE_BATCH_CHARS, _OFFLINE_BATCH_CHARS)
-        if not batch:
+            batches = await self._list_batches(1, _OFFLINE_BATCH_CHARS)
+
+        next_text = batches[0][0] if batches else None
+        if not batches:
             await self._queue.requeue_files_to_share()
-        if twin and await self._consolidate(twin, batch):
+        if twin and await self._consolidate(twin, next_text):
             return True
-        if not batch:
+        if not batches:
             return False
 
         files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
-        await self._read_batch(batch, partial(files.read, twin), files.set_aside)
+        await finish_all(self._read_batch(batch, partial(files.read, twin), files.set_aside) for batch in batches)
+        await self._end_step()
         return True
 
-    async def _consolidate(self, twin: TwinHandle, next_batch: Batch) -> bool:
+    async def _list_batches(self, count: int, max_chars: int) -> list[Batch]:
+        """List the next batches of imported text: up to `count`, of up to `max_chars` each."""
+        return pack_batches(await self._queue.list_file_texts(count * max_chars), max_chars)[:count]
+
+    async def _end_step(self) -> None:
+        """Show that the files no longer wait for the LLM, and schedule the next step."""
+        await self._queue.report_delay(None)
+        await self._queue.schedule()
+
+    async def _consolidate(self, twin: TwinHandle, next_text: QueuedText | None) -> bool:
         """Have the twin take a step of consolidation, and return whether one was due.
 
-        The newest upload that waits for it shows the cost and any caution. It does not wait for second readings.
+        A small upload is read and consolidated without waiting for a large one, and no upload waits for second
+        readings. The newest upload that waits for the step shows its cost and any caution.
         """
         files = await self._queue.list_unconsolidated()
         if files and not await twin.call(TwinMemory.has_held_entries):
             await self._queue.mark_consolidated()
             files = []
 
-        more_to_come = any(text.state == "waiting" or not files for text in next_batch)
+        if next_text is None:
+            more_to_come = False
+        elif next_text.state == "again":
+            more_to_come = not files
+        elif next_text.is_of_large_import:
+            more_to_come = not await self._queue.has_small_unconsolidated()
+        else:
+            return False
+
         transaction = files[-1].transaction_id if files else None
         step = twin.call(TwinMemory.consolidate_next, transaction, more_to_come=more_to_come)
         result = await self._report_outage(step)
@@ -344,8 +406,7 @@ class QueueReader:
 
         if result == "postponed":
             await self._report_not_compared(files)
-        await self._queue.report_delay(None)
-        await self._queue.schedule()
+        await self._end_step()
         return True
 
     async def _report_not_compared(self, files: Sequence[QueuedFile]) -> None:
@@ -378,7 +439,7 @@ class QueueReader:
     async def _read_batch(
         self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
     ) -> None:
-        """Read a batch, halving any part that fails. Set aside the texts at fault, and schedule the next batch."""
+        """Read a batch, halving any part that fails. Set aside the texts at fault."""
         parts = deque([batch])
         failed: list[QueuedText] = []
         failures_in_a_row = 0
@@ -406,9 +467,6 @@ class QueueReader:
             if len(failed) == len(batch) and len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
                 await self._queue.set_file_aside(texts[0])
 
-        await self._queue.report_delay(None)
-        await self._queue.schedule()
-
     async def _attempt(self, reading: Awaitable[None]) -> str | None:
         """Await a reading. Return None on success, or the reason why it failed for good. An outage is raised."""
         try:
@@ -427,7 +485,7 @@ class QueueReader:
 
     async def _write_dead_letter(self, text: QueuedText, reason: str) -> None:
         """Record that a text could not be read. Each file has one dead letter, and all messages share one."""
-        file = await self._queue.find_file(text.id)
+        file = next(iter(await self._queue.list_files([text.id])), None)
         place = {"upload": file.upload, "place": file.place} if file else {}
         await self._adapters.documents.dead_letter_job(
             READ_TEXT_TASK,

@@ -41,3 +41,11 @@ class ScriptedExtraction:
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("extraction never streams")
+
+
+class CarefulExtraction(ScriptedExtraction):
+    """Lists those of its claims whose quote a request shows, so the order of the requests does not matter."""
+
+    def __init__(self, *claims: ScriptedClaim) -> None:
+        super().__init__()
+        self._answers = iter(lambda: answer_extraction(self.prompts[-1], claims)["statements"], None)

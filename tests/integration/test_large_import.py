@@ -88,8 +88,9 @@ class Uploader(Owner):
 
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
+    monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 200)
     monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
-    monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
     uid = await harness.person(f"p{new_transaction()[-12:]}")
@@ -126,7 +127,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     model = ScriptedExtraction()
     await owner.upload(HISTORY, model)
     [size] = (await owner.queue.measure("waiting")).values()
-    monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", size.chars - 1)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", size.chars - 1)
     await owner.finish(model)
     assert list_sent(model) == [[*FILLER, RECENT], [OLDEST]]
 

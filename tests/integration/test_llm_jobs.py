@@ -86,8 +86,8 @@ async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
     await rig.adapters.llm.close()
 
 
-async def test_each_person_has_one_request_and_waits_for_nobody(rig: JobRig) -> None:
-    everybody = asyncio.Barrier(3)
+async def test_each_upload_has_one_request_and_waits_for_no_other(rig: JobRig) -> None:
+    everybody = asyncio.Barrier(9)
 
     async def answer_together(prompt: str) -> dict[str, Any]:
         await everybody.wait()
@@ -95,7 +95,7 @@ async def test_each_person_has_one_request_and_waits_for_nobody(rig: JobRig) -> 
 
     rig.answer = answer_together
     assert await rig.run([file for uid in ("al", "bea", "cy") for file in await rig.upload(uid, *NOTES)])
-    assert len(rig.prompts) == 3
+    assert len(rig.prompts) == 9
     stated = await events(rig.harness, "bea", PreferenceStated)
     assert len({fact.transaction_id for fact in stated}) == 3
     for statement in await load_statements(rig.harness, "bea"):

@@ -19,7 +19,7 @@ from parley.journal import NewEvent
 from parley.profile.entries import Change
 from parley.rooms.debate import DisclosureRecord, Reach
 from serving.ingestion_composition import build_ingestion_stores
-from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.integration.imports import drain, receive
 from tests.integration.rereading import JAZZ, SUSHI, Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -116,7 +116,7 @@ async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pyte
 async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Owner) -> None:
     await owner.import_offline("export", OPERA)
     await owner.import_offline("export", OPERA, "Hello.")
-    assert (await owner.reread(ScriptedExtraction([FINDS_OPERA]))).count(OPERA) == 1
+    assert (await owner.reread(CarefulExtraction(FINDS_OPERA))).count(OPERA) == 1
     await owner.import_offline("export", JAZZ)
     assert await owner.list_subjects() == ["jazz"]
 

@@ -18,7 +18,7 @@ from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.replacements.store import ReplacementStore
 from memory.journal.text_queue import TextQueue
-from memory.journal.uploads import FileKey, FileRecord
+from memory.journal.uploads import FileKey, FileRecord, NewUpload
 from memory.postgres import Connection
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
@@ -121,6 +121,9 @@ class Writer(Owner):
         else:
             await self.upload(form, *texts)
         await self.harness.project_everything()
+
+    async def step(self) -> None:
+        await QueueReader(self.harness.adapters, self.uid, self.model).read_files(make_handle(self.twin))
 
     async def drain(self, *, has_llm: bool = True) -> None:
         reader = QueueReader(self.harness.adapters, self.uid, self.model if has_llm else None)
@@ -244,6 +247,7 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     ana: Writer, form: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 2000)
+    monkeypatch.setattr("serving.workers.text_queue.PARALLEL_BATCHES", 1)
     ana.model.error = LlmRefusal("It refused.")
     await ana.write(form, SUSHI, *FILLER)
     await ana.drain()
@@ -352,12 +356,44 @@ async def test_erasing_a_file_takes_only_its_own_entries_out_of_a_consolidation(
     assert list(consolidated.event.categories) == [kept.id]
 
 
-async def test_small_files_share_a_request(ana: Writer) -> None:
+async def test_the_files_of_an_upload_share_a_request_and_a_commit(
+    ana: Writer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    adapters = ana.harness.adapters
+    files = [build_file("note", ana.uid, SUSHI), build_file("export", ana.uid, JAZZ)]
+    upload = await adapters.documents.create_upload(NewUpload(ana.uid, None, files, new_transaction()))
+    for place in range(len(files)):
+        await ana.import_file(FileKey(upload=upload, place=place))
+
+    transact = AsyncMock(wraps=adapters.journal.transact)
+    monkeypatch.setattr(adapters.journal, "transact", transact)
+    await ana.step()
+    assert len(ana.model.prompts) == 1
+    assert transact.await_count == 1
+    entries = (await ana.twin.memory.profile()).current
+    assert {entry.quote: entry.source_file for entry in entries} == {SUSHI: "a.md", JAZZ: "result.json"}
+
+
+async def test_a_batch_is_kept_although_another_meets_an_outage(ana: Writer) -> None:
+    ana.model.error = LlmUnavailable("It is down.")
+    ana.model.trigger = "sushi"
     await ana.upload("note", SUSHI)
     await ana.upload("export", JAZZ)
-    await ana.drain()
-    assert len(ana.model.prompts) == 1
-    assert await ana.list_subjects() == ["bebop", "raw fish"]
+    with pytest.raises(LlmUnavailable):
+        await ana.step()
+    assert await ana.list_subjects() == ["bebop"]
+
+
+async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 500)
+    monkeypatch.setattr("serving.workers.text_queue.PARALLEL_BATCHES", 1)
+    await ana.upload("note", *FILLER)
+    await ana.upload("export", JAZZ)
+    await ana.step()
+    await ana.step()
+    assert await ana.list_subjects() == ["bebop"]
+    assert not await ana.twin.memory.has_held_entries()
+    assert await ana.queue.has_waiting()
 
 
 async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:

@@ -8,7 +8,7 @@ from ingestion.extraction.llm import extract_batches, trim_context
 from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction
 
-CONSTRAINT = "Great film! By the way, I can't do stairs."
+CONSTRAINT = "Great film, we should go again soon! By the way, I can't do stairs."
 
 
 async def test_history_states_each_date_once() -> None:

@@ -326,7 +326,7 @@ async def test_statement_replaces_an_entry_unless_that_is_provably_newer(
 
 async def test_an_import_is_read_without_the_profile_or_earlier_results() -> None:
     model = ScriptedExtraction([claim("diet", "Plants only", "vegan")])
-    diary = source(f"Plants only.{FILLER * 4}Steak again.", is_imported=True)
+    diary = source(f"Plants only.{FILLER}Steak again.", is_imported=True)
     await build_extractor(model).extract([diary], ANA, [make_entry(KARTING)])
     assert ["<known>" in prompt for prompt in model.prompts] == [False, False]
 
@@ -337,7 +337,7 @@ async def test_a_statement_is_filed_only_under_a_known_category(area: object, ca
     assert found.statement.filed_under == category
 
 
-@pytest.mark.parametrize("texts", [[FILLER], ["One.", "Two.", "Three."], ["x" * 25_000]])
+@pytest.mark.parametrize("texts", [[FILLER[:9_000]], ["One.", "Two.", "Three."], ["x" * 25_000]])
 async def test_truncated_request_is_split_and_the_llm_sees_every_character_once(texts: list[str]) -> None:
     model = ScriptedExtraction(LlmTooLarge("cut"))
     await build_extractor(model).extract([source(text) for text in texts], ANA)
