@@ -47,9 +47,9 @@ from parley.profile.claims import collect_claims, identify_claim, is_outdated
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
-from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
+from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, split_as_stored
 from parley.records import Evidence, Memory
-from parley.text.quotation import quote_text, split_quotable
+from parley.text.quotation import quote_text
 from parley.text.words import collect_stems, measure_overlap, split_words
 
 CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
@@ -235,7 +235,7 @@ class CommandRunner:
             whose="own",
             valid_from=self.message.occurred_at,
         )
-        sources = await asyncio.to_thread(_split_memories, memories, excluded)
+        sources = await asyncio.to_thread(_split_memories, memories, excluded, self.fold.state.silenced)
         return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
@@ -592,17 +592,16 @@ def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:
     return answered[0].answer if answered else None
 
 
-def _split_sentences(text: str) -> dict[str, str]:
-    """Return a text's sentences by their fingerprints, leaving out those without words."""
-    return {
-        fingerprint_sentence(sentence): sentence.strip() for sentence in split_quotable(text) if split_words(sentence)
-    }
+def _split_sentences(text: str, stored: Set[str] = frozenset()) -> dict[str, str]:
+    """Return a text's sentences by their fingerprints, as `split_as_stored` finds them, except those without words."""
+    sentences = filter(split_words, split_as_stored(text, stored))
+    return {fingerprint_sentence(sentence): sentence.strip() for sentence in sentences}
 
 
-def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Source]:
+def _split_memories(memories: Iterable[Memory], excluded: Set[str], silenced: Set[str]) -> list[_Source]:
     """Return a source, with its sentences, for each memory that speaks for the owner.
 
-    Memories of profile entries and of `excluded` journal IDs are left out.
+    Memories of profile entries and of `excluded` journal IDs are left out. `silenced` are stored fingerprints.
     """
     sources = []
     for memory in sorted(memories, key=lambda memory: memory.metadata.get("part") or 0):
@@ -611,7 +610,7 @@ def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Sou
         evidence = cite_memory(memory)
         if may_answer_for_owner(evidence):
             is_derived = memory.metadata["domain"] in ("summary", "choice")
-            sources.append(_Source(evidence, is_derived, _split_sentences(memory.text)))
+            sources.append(_Source(evidence, is_derived, _split_sentences(memory.text, silenced)))
     return sources
 
 

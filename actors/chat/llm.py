@@ -35,7 +35,7 @@ from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
-from parley.text.quotation import QUOTATION, quote_text, remove_quotations
+from parley.text.quotation import NON_LATIN_STOPS, QUOTATION, quote_text, remove_quotations
 from parley.text.sentences import has_question_mark
 from parley.text.words import normalise_text
 
@@ -54,9 +54,9 @@ _MARKER = re.compile(
     r"(?P=emphasis)(?:,(?= ?[\[【]))?",
     re.IGNORECASE,
 )
-_SENTENCE = re.compile(rf'\s*+(?:{QUOTATION.pattern}|[^"“„«])+?(?:(?<=[.!?])(?=\s)|(?<=。)|(?=\n))')
+_SENTENCE = re.compile(rf'\s*+(?:{QUOTATION.pattern}|[^"“„«])+?(?:(?<=[.!?])(?=\s)|(?<=[{NON_LATIN_STOPS}])|(?=\n))')
 _WHOLE_WORDS = re.compile(r"[^\[【]*[^\[【\s](?=\s)")  # before any marker
-_SENTENCE_BORDER = re.compile(r'[.!?:]\s|["“”„«»\n]')
+_SENTENCE_BORDER = re.compile(rf'[.!?:]\s|["“”„«»\n{NON_LATIN_STOPS}]')
 
 
 class DetectedCommand(Value):

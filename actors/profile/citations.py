@@ -12,7 +12,7 @@ from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
 from parley.text.quotation import name_or_default
-from parley.text.words import normalise_text
+from parley.text.words import normalise_text, space_characters
 
 PROJECT = "The project"
 """The speaker of project text without a single known author."""
@@ -97,7 +97,7 @@ def introduce_author(evidence: Evidence) -> str:
 
 def contains_words(text: str, part: str) -> bool:
     """Whether `part` occurs in `text`, ignoring case and punctuation."""
-    return normalise_text(part) in normalise_text(text)
+    return normalise_text(space_characters(part)) in normalise_text(space_characters(text))
 
 
 def spans_overlap(first: Span | None, second: Span | None) -> bool:

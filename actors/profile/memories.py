@@ -15,6 +15,7 @@ from parley.ports import NewMemory
 from parley.profile.sources import CONVERSATION
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author, split_quotable
+from parley.text.sentences import QUESTION_MARKS
 
 CHAT_RETENTION = timedelta(days=90)
 """Chat memories expire this long after they were journaled, whatever date they carry."""
@@ -165,7 +166,7 @@ def _project_message(stored: StoredEvent, message: MessageSent) -> Iterator[NewM
             domain="chat",
             session_id=message.session_id,
             turn=message.turn,
-            is_question=all(sentence.endswith("?") for sentence in split_quotable(text)),
+            is_question=all(sentence.endswith(QUESTION_MARKS) for sentence in split_quotable(text)),
             expiration_date=expiry,
             extra=_omit_none(
                 part=part if message.pasted else None,

@@ -4,7 +4,7 @@
 import re
 from functools import lru_cache
 
-from parley.text.sentences import split_sentences
+from parley.text.sentences import QUESTION_MARKS, split_sentences
 
 _REQUEST = re.compile(
     r"\W*(?:please )?(?:tell me|describe|sum (?:me )?up|summari[sz]e|introduce me|remind me (?:wh|how)\w*|beschreib\w*|erzähl\w* mir)\b[^:]*$",
@@ -27,8 +27,7 @@ _TASK_REQUEST = re.compile(
 def is_question_sentence(sentence: str) -> bool:
     """Return whether a sentence is a question. English and German ones need no question mark."""
     return (
-        sentence.rstrip().rstrip("!").endswith(("?", "\uff1f", "\u061f"))
-        or _UNMARKED_QUESTION.match(sentence.strip()) is not None
+        sentence.rstrip().rstrip("!").endswith(QUESTION_MARKS) or _UNMARKED_QUESTION.match(sentence.strip()) is not None
     )
 
 

@@ -53,6 +53,10 @@ class ClaimHistory:
             if id not in self._discarded:
                 self._index(stated, self._corrected.get(id, stated))
 
+        self._fingerprints = {*self._silenced, *self._by_sentence}
+        for restrictions in self._restrictions:
+            self._fingerprints.update(restrictions.sentences)
+
     def _apply(self, stored: StoredEvent) -> None:
         """Fold one event into the statements, their corrections and the standing requests to forget."""
         match event := stored.event:
@@ -119,7 +123,7 @@ class ClaimHistory:
         if not (found or self._by_sentence or self._removed_limits):
             return []
 
-        sentences = locate_sentences(source.own_text, source.own_bytes[0])
+        sentences = locate_sentences(source.own_text, self._fingerprints, source.own_bytes[0])
         since = _get_known_time(source.written_at, source.dated_by)
         settled = [sentence for sentence in sentences if self._is_settled(sentence, since)]
 
@@ -338,7 +342,7 @@ class ClaimHistory:
 def _blank(text: str, hidden_at: Mapping[str, datetime], since: datetime) -> str:
     """Overwrite with spaces the sentences that were hidden after `since`, going by their fingerprints."""
     data = bytearray(text.encode())
-    for sentence in locate_sentences(text) if hidden_at else ():
+    for sentence in locate_sentences(text, hidden_at) if hidden_at else ():
         if sentence.words > 1 and hidden_at.get(sentence.fingerprint, NEVER) > since:
             data[sentence.start : sentence.end] = b" " * (sentence.end - sentence.start)
     return data.decode()

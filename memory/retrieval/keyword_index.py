@@ -2,7 +2,6 @@
 
 import heapq
 import math
-import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
@@ -15,12 +14,11 @@ K1 = 0.9  # term saturation
 B = 0.3  # length normalisation
 
 _MAX_SIMILAR_TERMS = 25
-_CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 
 
 def tokenize(text: str) -> list[str]:
     """Split text into lower-case words. Han and kana have no spaces, so each character is a word."""
-    return language.split_words(" ".join(_CJK_CHARACTER.split(text)))
+    return language.split_words(language.space_characters(text))
 
 
 def extract_terms(text: str) -> list[str]:

@@ -10,6 +10,12 @@ FIRST_PERSON = re.compile(
 """English and German first-person pronouns."""
 
 QUOTATION = re.compile(r'"[^"]*"|“[^“”]*”|„[^„“”]*[“”]|«[^«»]*»')
+NON_LATIN_STOPS = "。｡\uff01\uff1f؟\u06d4।॥\u0589።፧။។།"
+"""The marks that end a sentence in other scripts. They end no abbreviation, and need no space after them."""
+
+NON_LATIN_END = re.compile(rf"[{NON_LATIN_STOPS}]++[」』\uff09”\u2019)*]*+")
+"""Such marks, with any brackets that close after them."""
+
 _BOUNDARY = re.compile(r"(?<=[.!?])\s+(?![a-z\d])|\n+|; (?=I\b)")
 _QUOTE_MARKS = re.compile(r'["“”„«»]')
 _SENTENCE_END = re.compile(r"[!?]\s|(?<=\w{5})\.\s")  # "Dr. Wolf", "J. R. Lee" and "St. Pauli" do not match
@@ -25,15 +31,33 @@ def quote_text(text: str) -> str:
 def split_quotable(text: str) -> Iterator[str]:
     """Yield the sentences and lines of a text, without splitting inside a quotation.
 
-    These are the units that a twin quotes, withholds or erases. Do not change the boundaries: journals store
-    fingerprints of the pieces, so forgotten text would reappear. Use `parley.text.sentences` for other purposes.
+    These are the units that a twin quotes, withholds or erases. Journals store their fingerprints, so forgotten text
+    would reappear if the boundaries moved. Use `parley.text.sentences` for other purposes.
     """
-    masked = QUOTATION.sub(lambda match: "_" * len(match[0]), text)
+    for run in split_runs(text):
+        start = 0
+        for mark in NON_LATIN_END.finditer(_mask_quotations(run)):
+            if mark.end() < len(run.rstrip()):
+                yield run[start : mark.end()].strip()
+                start = mark.end()
+        yield run[start:].strip() if start else run
+
+
+def split_runs(text: str) -> Iterator[str]:
+    """Split a text at line breaks and Latin punctuation only. In other scripts, a run may have several sentences.
+
+    Up to version 0.3, the stored fingerprints were those of runs.
+    """
     start = 0
-    for boundary in _BOUNDARY.finditer(masked):
+    for boundary in _BOUNDARY.finditer(_mask_quotations(text)):
         yield text[start : boundary.start()]
         start = boundary.end()
     yield text[start:]
+
+
+def _mask_quotations(text: str) -> str:
+    """Overwrite each quoted passage, keeping its length."""
+    return QUOTATION.sub(lambda match: "_" * len(match[0]), text)
 
 
 def split_by_author(text: str, offset: int, others: Iterable[Sequence[int]]) -> Iterator[tuple[str, int, int, bool]]:

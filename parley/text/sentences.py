@@ -12,6 +12,10 @@ from itertools import accumulate
 
 from parley.records import Value
 from parley.text.locale import join_locales, join_month_prefixes, load_locales
+from parley.text.quotation import NON_LATIN_END
+
+QUESTION_MARKS = ("?", "\uff1f", "\u061f")
+"""The Latin, full-width and Arabic one."""
 
 
 class BlockKind(StrEnum):
@@ -230,6 +234,7 @@ ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda locale: locale.abbrevi
 _MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(locale for locale in load_locales() if locale.dotted_ordinals))
 _SENTENCE_END = re.compile(
     r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
+    rf"|{NON_LATIN_END.pattern}"
 )
 
 
@@ -296,4 +301,4 @@ class ByteOffsets:
 
 def has_question_mark(text: str) -> bool:
     """Return whether a text has a Latin, full-width or Arabic question mark."""
-    return any(mark in text for mark in "?\uff1f\u061f")
+    return any(mark in text for mark in QUESTION_MARKS)

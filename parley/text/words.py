@@ -27,6 +27,7 @@ TOKEN = re.compile(
 )
 """A word, a price, a number with its suffix, or a punctuation mark."""
 
+_CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 _NOTE_MARK = re.compile(r"(?<=\d)[⁰¹²³⁴-⁹₀-₉]+|[⁰¹²³⁴-⁹₀-₉]{1,3}(?=\d)")  # NFKD would turn "50¹" into "501".
 _PLAIN = str.maketrans({"\u2019": "'", "\u2018": "'", "\u2013": "-", "\u2014": "-", "\u2011": "-"})
 
@@ -67,6 +68,11 @@ def fold_text(text: str) -> str:
 def split_words(text: str) -> list[str]:
     """Return the words of a text in order, in lower case, without accents or possessive 's."""
     return [word.removesuffix("'s") for word in WORD.findall(fold_text(text))]
+
+
+def space_characters(text: str) -> str:
+    """Put spaces around Han and kana, which are written without any, so that each character counts as a word."""
+    return text if text.isascii() else " ".join(_CJK_CHARACTER.split(text))
 
 
 @lru_cache(maxsize=100_000)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from parley.text.quotation import split_quotable
-from parley.text.words import PIECE
+from parley.text.words import PIECE, space_characters
 from serving.erasure.payloads import Payload, map_strings
 
 _MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
@@ -34,7 +34,7 @@ class SentenceRedactor:
             pattern = r"\s+".join(map(re.escape, words))
             ends_in_word = sentence[-1].isalnum()
             near.append(pattern + r"(?!\w)" if ends_in_word else pattern)
-            if len(words) >= _MIN_DISTINCTIVE_WORDS:
+            if len(space_characters(sentence).split()) >= _MIN_DISTINCTIVE_WORDS:
                 far.append(pattern + r"(?! *\w)" if ends_in_word else pattern)
 
         self._patterns = {
