@@ -70,8 +70,8 @@ groups:
         annotations:
           summary: Calls have been queueing for the LLM for an hour. Unless a large import is running, raise the provider's rate limit.
       - alert: ParleyLlmBudgetLow
-        expr: sum without (direction) (parley_model_tokens_today) / parley_model_budget_tokens >= 0.8
+        expr: (sum without (direction) (parley_model_tokens_today) - parley_model_import_tokens_today) / parley_model_budget_tokens >= 0.8
         annotations:
           summary: >-
-            {{ $value | humanizePercentage }} of today's LLM budget is spent. Imports stop using the LLM at 80%, rooms at 90%
+            {{ $value | humanizePercentage }} of today's LLM budget is spent. Rooms stop using the LLM at 90%
             and chats at 100%. Wait until 00:00 UTC, or raise PARLEY_MODEL__SERVER_TOKENS_PER_DAY.

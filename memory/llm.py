@@ -11,7 +11,7 @@ from memory.redis_streams import RedisStreams
 from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.identity import new_transaction
-from parley.llm.cause import BUDGET_SHARES, PROGRAM_PREFIX, Cause, current_cause
+from parley.llm.cause import PROGRAM_PREFIX, Cause, current_cause
 from parley.ports import Clock
 from parley.settings import ModelSettings
 from parley.system.log import current_scope
@@ -31,7 +31,11 @@ return 1
 
 
 class ModelLedger:
-    """The LLM ledger in Postgres. Days are in UTC. All methods raise `SyncError` if Postgres fails."""
+    """The LLM ledger in Postgres. Days are in UTC. All methods raise `SyncError` if Postgres fails.
+
+    Imports have a daily allowance, and all other calls a daily budget. Neither draws on the other. Where a method takes
+    `imports`, True counts only the former, False only the latter, and None both.
+    """
 
     def __init__(self, postgres: Postgres, clock: Clock, limits: ModelSettings) -> None:
         self._postgres = postgres
@@ -57,22 +61,29 @@ class ModelLedger:
         attribution = self._attribute(current_cause(), call or uuid4())
         await self._postgres.execute("record_usage", **attribution, **cost.model_dump(), dollars=dollars)
 
-    async def get_server_cost(self) -> PricedCost:
+    async def get_server_cost(self, *, imports: bool | None = None) -> PricedCost:
         """Return the whole server's usage on the current day. Its price leaves out calls whose price is unknown."""
-        row = await self._postgres.fetch_one("usage_of_server", day=self._get_today())
-        return _parse_priced(row) if row else PricedCost(dollars=0)
+        return _parse_priced(*await self._postgres.fetch_all("usage_of_server", day=self._get_today(), imports=imports))
 
-    async def get_cost_today(self, person: str) -> Cost:
+    async def get_cost_today(self, person: str, *, imports: bool | None = None) -> Cost:
         """Return a person's total cost for the current day."""
-        return sum((await self.get_daily_costs(person, 1)).values(), Cost())
+        return sum((await self.get_daily_costs(person, 1, imports=imports)).values(), Cost())
 
-    async def get_daily_costs(self, person: str, days: int) -> dict[date, Cost]:
+    async def get_allowance_left(self, person: str) -> int:
+        """Return how many tokens a person's imports may still use today, by their allowance and the server's."""
+        own = await self.get_cost_today(person, imports=True)
+        server = await self.get_server_cost(imports=True)
+        own_left = self._limits.import_tokens_per_day - own.tokens
+        server_left = self._limits.server_import_tokens_per_day - server.tokens
+        return max(0, min(own_left, server_left))
+
+    async def get_daily_costs(self, person: str, days: int, *, imports: bool | None = None) -> dict[date, Cost]:
         """Return a person's costs for the last `days` days, newest first, omitting days without usage.
 
         What they paid for rooms and for other people's twins is rounded up.
         """
         rows = await self._postgres.fetch_all(
-            "usage_by_day", person=person, day=self._get_today(), span=timedelta(days=days)
+            "usage_by_day", person=person, day=self._get_today(), span=timedelta(days=days), imports=imports
         )
         costs: dict[date, Cost] = {}
         for day, is_about_others, *counts in rows:
@@ -103,13 +114,19 @@ class ModelLedger:
 
     async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
         """Reserve tokens for a call. Return None on success, or else the budget that is spent."""
-        share = min(BUDGET_SHARES[cause.priority], cause.max_share)
+        if cause.is_import:
+            server_limit = self._limits.server_import_tokens_per_day
+            payer_limit = self._limits.import_tokens_per_day
+        else:
+            server_limit = self._limits.server_tokens_per_day * cause.budget_share
+            payer_limit = self._limits.tokens_per_day * cause.budget_share
+
         [(budget,)] = await self._postgres.fetch_all(
             "reserve_tokens",
             **self._attribute(cause, call),
             tokens=tokens,
-            server_limit=self._limits.server_tokens_per_day * share,
-            payer_limit=self._limits.tokens_per_day * share,
+            server_limit=server_limit,
+            payer_limit=payer_limit,
             room_limit=self._limits.tokens_per_day * cause.room_share,
         )
         return budget
@@ -122,7 +139,8 @@ class ModelLedger:
             "payer": cause.payer,
             "program": cause.payer if cause.payer and cause.payer.startswith(PROGRAM_PREFIX) else None,
             "room": cause.room,
-            "about_others": cause.room is not None or scope.twin != cause.payer,
+            "about_others": not cause.is_import and (cause.room is not None or scope.twin != cause.payer),
+            "is_import": cause.is_import,
             "day": self._get_today(),
             "transaction_id": scope.transaction or new_transaction(),
         }
@@ -143,12 +161,14 @@ def _parse_priced(row: Sequence[Any]) -> PricedCost:
 
 
 def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
-    """Tell the user whose daily budget is spent, and how it can be raised."""
+    """Tell the user whose daily budget or allowance is spent, and how it can be raised."""
     whose = {"server": "The server's", "room": "This room's", "payer": "The organiser's" if cause.room else "Your"}
-    setting = "SERVER_TOKENS_PER_DAY" if budget == "server" else "TOKENS_PER_DAY"
+    trouble = "allowance for imports is used up" if cause.is_import else "LLM budget is too low"
+    scope = "SERVER_" if budget == "server" else ""
+    setting = "IMPORT_TOKENS_PER_DAY" if cause.is_import else "TOKENS_PER_DAY"
     return (
-        f"{whose[budget]} daily LLM budget is too low. It renews at 00:00 UTC, "
-        f"or the operator can raise PARLEY_MODEL__{setting}."
+        f"{whose[budget]} daily {trouble}. It renews at 00:00 UTC, "
+        f"or the operator can raise PARLEY_MODEL__{scope}{setting}."
     )
 
 

@@ -6,9 +6,11 @@
 -- exceeded by one call for each connection that runs this at the same instant.
 -- name: reserve_tokens
 WITH used AS (
-    SELECT payer, tokens_read + tokens_written AS tokens FROM model_usage_total WHERE payer IN ('', %(payer)s) AND day = %(day)s
+    SELECT payer, tokens_read + tokens_written AS tokens FROM model_usage_total
+    WHERE payer IN ('', %(payer)s) AND day = %(day)s AND is_import = %(is_import)s
     UNION ALL
-    SELECT unnest(ARRAY['', coalesce(person, program)]), reserved FROM model_usage WHERE reserved_until > now()
+    SELECT unnest(ARRAY['', coalesce(person, program)]), reserved FROM model_usage
+    WHERE reserved_until > now() AND is_import = %(is_import)s
 ), spent AS (
     SELECT CASE
         WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE payer = '') >= %(server_limit)s THEN 'server'
@@ -18,10 +20,10 @@ WITH used AS (
               FROM model_usage WHERE room = %(room)s AND day = %(day)s) >= %(room_limit)s THEN 'room'
     END AS budget
 ), reservation AS (
-    INSERT INTO model_usage (id, person, program, room, about_others, day, transaction_id, reserved, reserved_until,
+    INSERT INTO model_usage (id, person, program, room, about_others, is_import, day, transaction_id, reserved, reserved_until,
                              calls, tokens_read, tokens_written, cached, over_budget)
     SELECT %(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), %(program)s, %(room)s, %(about_others)s,
-           %(day)s, %(transaction_id)s, %(tokens)s, now() + interval '1 hour', 0, 0, 0, 0, 0
+           %(is_import)s, %(day)s, %(transaction_id)s, %(tokens)s, now() + interval '1 hour', 0, 0, 0, 0, 0
     FROM spent WHERE budget IS NULL AND %(tokens)s > 0
     ON CONFLICT DO NOTHING
 )
@@ -30,10 +32,10 @@ SELECT budget FROM spent;
 -- A retry finds the call settled, and adds nothing.
 -- name: record_usage
 WITH settled AS (
-    INSERT INTO model_usage (id, person, program, room, about_others, day, transaction_id,
+    INSERT INTO model_usage (id, person, program, room, about_others, is_import, day, transaction_id,
                              calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, dollars)
     VALUES (%(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), %(program)s, %(room)s, %(about_others)s,
-            %(day)s, %(transaction_id)s,
+            %(is_import)s, %(day)s, %(transaction_id)s,
             %(calls)s, %(tokens_read)s, %(tokens_cached)s, %(tokens_written)s, %(cached)s, %(over_budget)s, %(dollars)s)
     ON CONFLICT (id) DO UPDATE
     SET calls = excluded.calls, tokens_read = excluded.tokens_read, tokens_cached = excluded.tokens_cached,
@@ -43,21 +45,24 @@ WITH settled AS (
 )
 INSERT INTO model_usage_total AS total
 SELECT payer, CASE WHEN payer = person THEN person END, about_others AND payer <> '', day,
-       calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id
+       calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id, is_import
 FROM settled, unnest(ARRAY['', coalesce(person, program)]) AS payer WHERE payer IS NOT NULL
-ON CONFLICT (payer, day, about_others) DO UPDATE
+ON CONFLICT (payer, day, about_others, is_import) DO UPDATE
 SET calls = total.calls + excluded.calls, tokens_read = total.tokens_read + excluded.tokens_read,
     tokens_cached = total.tokens_cached + excluded.tokens_cached, tokens_written = total.tokens_written + excluded.tokens_written,
     cached = total.cached + excluded.cached, over_budget = total.over_budget + excluded.over_budget,
     dollars = total.dollars + excluded.dollars;
 
+-- In these two, a null `imports` counts all calls.
 -- name: usage_of_server
-SELECT dollars, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total
-WHERE payer = '' AND day = %(day)s;
+SELECT coalesce(sum(dollars), 0),
+       sum(calls), sum(tokens_read), sum(tokens_cached), sum(tokens_written), sum(cached), sum(over_budget)
+FROM model_usage_total WHERE payer = '' AND day = %(day)s AND is_import = coalesce(%(imports)s, is_import);
 
 -- name: usage_by_day
 SELECT day, about_others, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total
-WHERE payer = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s ORDER BY day DESC;
+WHERE payer = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s AND is_import = coalesce(%(imports)s, is_import)
+ORDER BY day DESC;
 
 -- name: usage_of_upload
 SELECT CASE WHEN every(dollars IS NOT NULL OR calls = 0) THEN sum(dollars) END,

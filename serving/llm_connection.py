@@ -19,7 +19,7 @@ from memory.postgres import Postgres
 from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cached import meter_and_cache
-from parley.llm.cause import BUDGET_SHARES, Priority
+from parley.llm.cause import LOW_BUDGET_SHARE
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.model import ProviderModel
@@ -103,15 +103,15 @@ class ActiveLlm:
         return LlmState(status="offline")
 
     async def read_budget(self) -> BudgetStatus:
-        """Return whether the server's daily token budget is "ok", too "low" for background work, or "spent"."""
+        """Return whether the server's daily token budget is "ok", too "low" for rooms, or "spent"."""
         if not self.name:
             return "ok"
 
-        tokens = (await self._ledger.get_server_cost()).tokens
+        tokens = (await self._ledger.get_server_cost(imports=False)).tokens
         limit = self.settings.model.server_tokens_per_day
         if tokens >= limit:
             return "spent"
-        return "low" if tokens >= limit * BUDGET_SHARES[Priority.BACKGROUND] else "ok"
+        return "low" if tokens >= limit * LOW_BUDGET_SHARE else "ok"
 
     def compute_dollars(self, cost: Cost) -> float | None:
         """Estimate the price of some usage in US dollars, or None if the model's prices are unknown."""

@@ -849,7 +849,7 @@ class Health(Model):
     llm: LlmState | None
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
-    """The server's daily budget. Imports pause when it is low."""
+    """The server's daily budget. Rooms wait when it is low."""
     version: str
     last_success: dict[str, datetime | None] = Field(default_factory=dict)
     """When each periodic task last succeeded."""
@@ -1213,7 +1213,7 @@ class ModelUsage(Model):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
     tokens_per_day: int
-    """The budget. Once it is spent, they cannot use the LLM until 00:00 UTC."""
+    """The budget for all but imports. It renews at 00:00 UTC."""
     tokens_left: int
     today: parley.cost.Cost
     days: dict[str, parley.cost.Cost]
@@ -2291,7 +2291,7 @@ class ServerOut(Model):
     llm: LlmState | None
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
-    """The server's daily budget. Imports pause when it is low."""
+    """The server's daily budget. Rooms wait when it is low."""
     voting_rules: dict[str, str]
     """Labels by name, including those of the operator's plugins."""
 

@@ -31,8 +31,8 @@ class Priority(IntEnum):
     """Imports and scheduled work."""
 
 
-BUDGET_SHARES = {Priority.INTERACTIVE: 1.0, Priority.ROOM: 0.9, Priority.BACKGROUND: 0.8}
-"""The fraction of a daily budget at which work stops, so that a large import leaves some for rooms and chats."""
+LOW_BUDGET_SHARE = 0.9
+"""Once this fraction of a daily budget is spent, the rest is kept for interactive calls."""
 
 
 @dataclass(frozen=True)
@@ -45,6 +45,7 @@ class Cause:
         room: The room whose cost includes the work. What a member privately does about a room is not part of it.
         room_share: The fraction of the payer's daily budget that this room may use.
         max_share: The fraction of a daily budget at which the work stops, if that is below its priority's.
+        is_import: The work is charged to the allowance for imports, instead of the daily budgets.
     """
 
     payer: str | None = None
@@ -52,6 +53,12 @@ class Cause:
     room: str | None = None
     room_share: float = 1.0
     max_share: float = 1.0
+    is_import: bool = False
+
+    @property
+    def budget_share(self) -> float:
+        """The fraction of a daily budget at which the work stops."""
+        return self.max_share if self.priority is Priority.INTERACTIVE else min(self.max_share, LOW_BUDGET_SHARE)
 
 
 _CAUSE = ContextVar[Cause]("cause")

@@ -15,7 +15,7 @@ from parley.records import Value
 from parley.system.concurrency import Backoff
 
 BudgetStatus = Literal["ok", "low", "spent"]
-"""The server's daily token budget. While it is low, imports and then rooms leave the rest to chats."""
+"""The server's daily token budget. While it is low, rooms and scheduled work leave the rest to chats."""
 
 _DOWN_AFTER = 3  # failures in a row; from then on, one trial call runs at a time
 _GIVE_UP_AFTER = 5  # failures in a row; from then on, the waiting calls fail with the trial call

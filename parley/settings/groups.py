@@ -100,9 +100,17 @@ class ModelSettings(SettingsGroup):
         description="Tokens of evidence per answer; the context window should be half as large again",
     )
     tokens_per_day: int = Field(
-        2_000_000, ge=0, description="Token budget per UTC day for what one person or program asks, opens and imports"
+        2_000_000, ge=0, description="Token budget per UTC day for what one person or program asks and opens"
     )
     server_tokens_per_day: int = Field(20_000_000, ge=0, description="Token budget per UTC day for the whole server")
+    import_tokens_per_day: int = Field(
+        15_000_000,
+        ge=1,
+        description="Tokens per UTC day for one person's imports; 100,000 messages need about 5 million",
+    )
+    server_import_tokens_per_day: int = Field(
+        100_000_000, ge=1, description="Tokens per UTC day for everybody's imports"
+    )
 
 
 class EmbeddingSettings(SettingsGroup):

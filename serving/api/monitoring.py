@@ -58,7 +58,7 @@ class Health(Schema):
     stores: dict[str, bool]
     model: str = Field(description="The LLM's name, or `composed` in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
-    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
+    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Rooms wait when it is low.")
     version: str
     last_success: dict[str, datetime | None] = Field({}, description="When each periodic task last succeeded.")
 
@@ -317,6 +317,7 @@ async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
     """Yield the gauges of the LLM's state, and of today's calls, tokens and cost."""
     state = await services.adapters.llm.read_state()
     cost = await services.adapters.ledger.get_server_cost()
+    imports = await services.adapters.ledger.get_server_cost(imports=True)
     statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
     yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
     calls = {"waiting": state.waiting, "running": state.running}
@@ -326,6 +327,7 @@ async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
     yield _build_gauge("model_refusals_today", "Calls that a budget stopped since midnight UTC", cost.over_budget)
     tokens = {"read": cost.tokens_read, "written": cost.tokens_written}
     yield _build_labelled_gauge("model_tokens_today", "LLM tokens since midnight UTC", "direction", tokens)
+    yield _build_gauge("model_import_tokens_today", "Those for imports, which use no budget", imports.tokens)
     yield _build_gauge("model_cached_tokens_today", "Input tokens that the provider had cached", cost.tokens_cached)
     yield _build_gauge(
         "model_budget_tokens", "The server's daily budget", services.settings.model.server_tokens_per_day

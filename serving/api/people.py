@@ -50,7 +50,7 @@ class PersonOut(PersonIn):
 class ModelUsage(Schema):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
-    tokens_per_day: int = Field(description="The budget. Once it is spent, they cannot use the LLM until 00:00 UTC.")
+    tokens_per_day: int = Field(description="The budget for all but imports. It renews at 00:00 UTC.")
     tokens_left: int
     today: Cost
     days: dict[date, Cost] = Field(description="Usage over the last 31 days. Days without any are omitted.")
@@ -95,8 +95,9 @@ async def _load_usage(services: Services, uid: str) -> ModelUsage:
     ledger = services.adapters.ledger
     budget = services.settings.model.tokens_per_day
     today = await ledger.get_cost_today(uid)
+    spent = await ledger.get_cost_today(uid, imports=False)
     days = await ledger.get_daily_costs(uid, 31)
-    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
+    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - spent.tokens), today=today, days=days)
 
 
 @route("PUT /projects/{id}", errors=[404], core=True)

@@ -95,7 +95,7 @@ class ServerOut(Schema):
     auth: AuthSettingsOut
     model: str | None = Field(description="The LLM in use. Null in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
-    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
+    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Rooms wait when it is low.")
     voting_rules: dict[str, str] = Field(description="Labels by name, including those of the operator's plugins.")
 
 

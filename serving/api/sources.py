@@ -16,7 +16,6 @@ from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.text_queue import TextQueue
 from parley.errors import RequestError
 from parley.identity import PersonId
-from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.profile.sources import identify_connection
 from parley.records import Value
 from parley.settings import Settings
@@ -211,8 +210,6 @@ async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | No
     files = queued or await queue.measure("offline")
     cost = estimate_cost(files.values())
 
-    spent = await adapters.ledger.get_cost_today(uid)
-    budget = int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND])
     return RereadingOut(
         model=llm.name,
         files=len(files),
@@ -220,7 +217,7 @@ async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | No
         input_tokens=cost.tokens_read,
         output_tokens=cost.tokens_written,
         cost=llm.compute_dollars(cost),
-        tokens_left_today=max(0, budget - spent.tokens),
+        tokens_left_today=await adapters.ledger.get_allowance_left(uid),
     )
 
 

@@ -23,7 +23,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
-from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
+from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
 from parley.ports import ChatModel
@@ -108,7 +108,8 @@ class Dispatcher:
         if task == RECOUNT_TASK:
             return await RoomChecks(self._adapters, self._twins).run_job(args["stream"], args["first"], args["last"])
         if task == EXTRACT_ENTITIES_TASK:
-            return await self._find_names(args.get("person"), model)
+            with bind_cause(Cause(args.get("person"), is_import=True)):
+                return await self._find_names(args.get("person"), model)
 
         if task == VALUES_TASK:
             with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):  # Only an outage is worth a retry.
@@ -129,11 +130,22 @@ class Dispatcher:
         """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
         reader = QueueReader(self._adapters, person, model)
         twin = self._twins.twin(person)
-        if await reader.read_messages(twin):
-            return True
-        if model:
-            return await reader.read_files(twin)
-        return await self._pool.run(_read_files_offline, person)
+        if model is None:
+            return await reader.read_messages(twin) or await self._pool.run(_read_files_offline, person)
+
+        async def read_files() -> bool:
+            """Take a step of the person's imports, from their allowance."""
+            with bind_cause(Cause(person, is_import=True)):
+                return await reader.read_files(twin)
+
+        try:
+            if await reader.read_messages(twin):
+                return True
+        except LlmOverBudget:  # The messages wait for tomorrow's budget, which the files do not need.
+            if await read_files():
+                return True
+            raise
+        return await read_files()
 
     async def _find_names(self, person: str | None, model: ChatModel | None) -> JobOutcome:
         """Find the named entities in the next batch of a person's texts. Without a person, queue that for everybody."""

@@ -209,9 +209,9 @@ def test_a_chat_message_reaches_the_llm_extractor(client: ApiClient) -> None:
     assert [entry["value"]["text"] for entry in client.profile(uid)["entries"]] == ["No ladders"]
 
 
-def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelEndpoint) -> None:
+def test_exhausted_budget_leaves_only_search_and_imports(client: ApiClient, endpoint: ModelEndpoint) -> None:
     client.create_group("thrift", {"ida": {"a.md": LIKES_SUSHI}})
-    client.upload("ida-thrift", {"b.md": "I ramble.\n"})  # It spends the budget, and leaves nothing to consolidate.
+    client.ask("ida-thrift", "I ramble.")  # It spends the budget.
     asked = len(endpoint.requests)
     answer = client.ask("ida-thrift", "Is there anything you can't eat?")
     assert "peanut" in answer["answer"]
@@ -220,6 +220,10 @@ def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelE
     assert "Your daily LLM budget" in answer["answer"]
     assert len(endpoint.requests) == asked
     assert client.ask("ben-dinner", "Hungry?")["kind"] != "unanswered"
+
+    client.ask("ida-thrift", "I have taken up rowing.")  # This message waits, and the file behind it does not.
+    client.upload("ida-thrift", {"b.md": "I like pizza.\n"})
+    assert "pizza" in str(client.profile("ida-thrift")["entries"])
     client.api.erase_person("ida-thrift")  # or the job that reads her message would be retried without a pause
 
 

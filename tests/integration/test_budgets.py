@@ -18,8 +18,16 @@ from parley.llm.metered import UsageMeter
 from parley.people import Person
 from parley.settings import ModelSettings
 
-LIMITS = ModelSettings.model_validate({"tokens_per_day": 10_000, "server_tokens_per_day": 30_000})
+LIMITS = ModelSettings.model_validate(
+    {
+        "tokens_per_day": 10_000,
+        "server_tokens_per_day": 30_000,
+        "import_tokens_per_day": 50_000,
+        "server_import_tokens_per_day": 70_000,
+    }
+)
 CHAT = Cause("payer", Priority.INTERACTIVE)
+IMPORT = Cause("payer", is_import=True)
 _days = count()
 
 
@@ -40,13 +48,37 @@ async def spend(ledger: ModelLedger, cause: Cause, tokens: int, dollars: float |
 
 
 @pytest.mark.parametrize("payer", ["payer", "program:1f"])
-async def test_imports_stop_before_rooms_and_chats(ledger: ModelLedger, postgres: Postgres, payer: str) -> None:
-    for tokens, allowed in (7_999, 3), (1, 2), (1_000, 1), (1_000, 0):
+async def test_the_last_tenth_is_kept_for_chats(ledger: ModelLedger, postgres: Postgres, payer: str) -> None:
+    for tokens, allowed in (8_999, 3), (1, 1), (1_000, 0):
         await spend(ledger, Cause(payer, Priority.INTERACTIVE), tokens)
         affordable = [priority for priority in Priority if await ledger.has_budget(Cause(payer, priority))]
         assert affordable == [*Priority][:allowed]
     assert await ledger.has_budget(Cause("program:other"))
     assert await open_next_day(postgres).has_budget(Cause(payer))
+
+
+async def test_an_import_uses_its_whole_allowance_and_no_budget(ledger: ModelLedger) -> None:
+    await spend(ledger, IMPORT, 49_999)
+    assert await ledger.get_allowance_left("payer") == 1
+
+    await spend(ledger, IMPORT, 1)
+    with pytest.raises(LlmOverBudget, match=r"Your daily allowance for imports.*MODEL__IMPORT_TOKENS_PER_DAY"):
+        await spend(ledger, IMPORT, 1)
+    assert await ledger.has_budget(Cause("payer", Priority.ROOM))
+
+
+async def test_spent_budgets_leave_the_allowance(ledger: ModelLedger) -> None:
+    await spend(ledger, CHAT, 80_000)
+    await spend(ledger, IMPORT, 1_000)
+    assert await ledger.get_allowance_left("payer") == 49_000
+    assert (await ledger.get_server_cost()).tokens == 81_000
+
+
+async def test_the_servers_allowance_limits_everybody(ledger: ModelLedger) -> None:
+    await spend(ledger, Cause("program:other", is_import=True), 70_000)
+    assert await ledger.get_allowance_left("payer") == 0
+    with pytest.raises(LlmOverBudget, match="SERVER_IMPORT_TOKENS_PER_DAY"):
+        await spend(ledger, IMPORT, 1)
 
 
 async def test_one_room_leaves_budget_for_the_next(ledger: ModelLedger) -> None:

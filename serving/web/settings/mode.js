@@ -9,9 +9,9 @@ const summarise = ({ model }) => (model ? `LLM: ${model}` : "Offline mode: no LL
 
 /** @param {Api.ServerOut} server */
 function describeTrouble({ llm, llm_budget }) {
-  if (llm_budget === "spent") return "The server’s LLM budget is spent. Imports and rooms wait until 00:00 UTC";
+  if (llm_budget === "spent") return "The server’s LLM budget is spent. Rooms wait until 00:00 UTC";
   if (llm?.status === "down") return "The LLM is not answering. Imports and rooms wait until it is back";
-  if (llm_budget === "low") return "The server’s LLM budget is low. Imports and rooms may wait until 00:00 UTC";
+  if (llm_budget === "low") return "The server’s LLM budget is low. Rooms wait until 00:00 UTC";
   return llm?.status === "limited" ? "The LLM is busy, so results take longer" : null;
 }
 
