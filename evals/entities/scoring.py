@@ -9,6 +9,7 @@ import time
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from itertools import product
 from random import Random
 from typing import TextIO
@@ -19,10 +20,14 @@ from rich.table import Table
 from evals.bench import Bench, compute_ratio
 from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDataset, read_split
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
-from ingestion.entities.llm import LlmEntityExtractor
+from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
+from ingestion.extraction.job import build_extractor
+from ingestion.extraction.llm import MAX_BATCH_CHARS
 from parley.client import Client
 from parley.llm.model import ProviderModel
+from parley.ports import ChatModel
+from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
@@ -145,6 +150,27 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
     return asyncio.run(_measure(bench, splits, progress)), {}
 
 
+class _NamesOfExtraction:
+    """An `EntityBackend` with the names that the LLM lists while it extracts entries, as in an import."""
+
+    name = "llm"
+    batch_chars = MAX_BATCH_CHARS
+    parallel = 1
+
+    def __init__(self, model: ChatModel) -> None:
+        self._extractor = build_extractor(model)
+
+    async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
+        """Return the mentions of each text, in order. Raises `LlmError`."""
+        written_at = datetime(2026, 1, 1, tzinfo=UTC)
+        sources = [SourceText(text=text, written_at=written_at, is_imported=True) for text in texts]
+        extraction = await self._extractor.extract(sources, Author(uid="author", name="The author"))
+        return [locate_names(text, extraction.names) for text in texts]
+
+    async def close(self) -> None:
+        """Do nothing: the model belongs to the caller."""
+
+
 async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[str, Figures]:
     """Score the configured backends on the splits, or with `--with-model` the LLM and spaCy."""
     settings = load_settings()
@@ -155,7 +181,7 @@ async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[st
         raise ValueError(NO_LLM)
     model = ProviderModel.from_settings(settings)
     try:
-        backends = [LlmEntityExtractor(model), *await _select_available([SpacyExtractor()])]
+        backends = [_NamesOfExtraction(model), *await _select_available([SpacyExtractor()])]
         return await _score_backends(bench, splits, backends, progress)
     finally:
         await model.close()

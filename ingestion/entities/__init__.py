@@ -3,9 +3,10 @@
     extractor = EntityExtractor(select_backends(settings))
     for extraction in await extractor.extract(["Ana Brandt moved to Porto in May."]):
         extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10), ...
-        extraction.extractor    # "gemini", "llm" or "spacy"; "none" if all failed
+        extraction.extractor    # "gemini" or "spacy"; "none" if all failed
 
-Gemini comes first if its key or base URL is set, then the configured LLM. spaCy is the last resort.
+Gemini comes first if its key or base URL is set, and spaCy is the fallback. Without Gemini, an LLM lists the names
+in a person's own text while it extracts their entries.
 """
 
 from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, EntityType, Mention

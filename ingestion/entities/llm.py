@@ -1,9 +1,8 @@
 """Named entities from an LLM. It returns names and types; code finds their positions in the text."""
 
-import logging
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
-from ingestion.entities.kinds import EntityType, Mention, split_texts
+from ingestion.entities.kinds import TYPES, EntityType, Mention, split_texts
 from ingestion.entities.prompts import SYSTEM_PROMPT
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, NerError
 from parley.llm.answers import ask, compose_prompt
@@ -18,8 +17,6 @@ from parley.settings.model_choice import ModelChoice
 MAX_PART_CHARS = 6_000
 _MAX_NAMES_PER_PART = 200
 _GEMINI_PATIENCE_S = 3600.0  # A longer wait means that the daily quota is spent.
-
-log = logging.getLogger(__name__)
 
 
 class _Name(Value):
@@ -36,24 +33,6 @@ class EntityResponse(Value):
     """The names in each text."""
 
     texts: list[_TextNames]
-
-
-class LlmEntityExtractor:
-    """An `EntityBackend` on the configured LLM."""
-
-    name = "llm"
-    batch_chars = MAX_PART_CHARS
-    parallel = 1
-
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
-
-    async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
-        """Return the mentions of each text, in order. Raises `LlmError`."""
-        return await _request_mentions(self._model, texts)
-
-    async def close(self) -> None:
-        """Do nothing: the model belongs to the caller."""
 
 
 class GeminiExtractor:
@@ -110,27 +89,26 @@ async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list
 
     names = {answer.number: answer.names[:_MAX_NAMES_PER_PART] for answer in response.texts}
     for number, part in enumerate(parts):
-        mentions[part.text_index] += _locate_names(part.text, part.offset, names.get(number, ()))
+        types = {name.text: name.type for name in names.get(number, ())}
+        mentions[part.text_index] += locate_names(part.text, types, part.offset)
     return mentions
 
 
-def _locate_names(text: str, offset: int, names: Sequence[_Name]) -> list[Mention]:
+def locate_names(text: str, names: Mapping[str, str], offset: int = 0) -> list[Mention]:
     """Return every mention of the names in a text, in order, with positions shifted by `offset`.
 
-    Where names overlap, the longer one wins.
+    `names` has the entity type of each. One of an unknown type is left out. Where names overlap, the longer one wins.
     """
+    present = {name.strip(): kind for name, kind in names.items() if name.strip() in text and kind in TYPES}
+
     taken: set[int] = set()
     mentions: list[Mention] = []
-    for entity in sorted(names, key=lambda entity: -len(entity.text)):
-        name = entity.text.strip()
+    for name in sorted(present, key=len, reverse=True):
         for start in _find_whole_words(text, name):
             span = range(offset + start, offset + start + len(name))
             if taken.isdisjoint(span):
                 taken.update(span)
-                mentions.append(Mention(type=entity.type, text=name, start=span.start, end=span.stop))
-
-    if dropped := sum(entity.text.strip() not in text for entity in names):
-        log.info("Dropped names that are not in the text", extra={"dropped": dropped})
+                mentions.append(Mention(type=present[name], text=name, start=span.start, end=span.stop))
     return sorted(mentions, key=lambda mention: mention.start)
 
 

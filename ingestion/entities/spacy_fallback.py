@@ -8,12 +8,11 @@ from functools import cache
 from typing import Any
 
 from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, Mention, split_texts
-from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
+from ingestion.entities.llm import GeminiExtractor
 from parley.errors import DownloadError, LlmError, LlmUnavailable, NerError, translate_errors
 from parley.iterables import batch_by_size
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
-from parley.ports import ChatModel
 from parley.settings import Settings
 from parley.system.models import fetch_spacy_model
 
@@ -131,18 +130,13 @@ async def _run_backend(
 
 def select_backends(
     settings: Settings,
-    model: ChatModel | None = None,
     store: TrafficStore | None = None,
     meter: UsageMeter | None = None,
 ) -> list[EntityBackend]:
-    """Return the entity backends in order of preference: Gemini if configured, any other `model`, and spaCy.
+    """Return the entity backends in order of preference: Gemini if configured, and spaCy.
 
     `store` and `meter` pace and charge Gemini's requests.
     """
-    backends: list[EntityBackend] = []
-    is_gemini = settings.llm is not None and settings.llm.provider == "google"
-    if settings.has_gemini or is_gemini:
-        backends.append(GeminiExtractor(settings, store, meter))
-    if model and not is_gemini:
-        backends.append(LlmEntityExtractor(model))
-    return [*backends, SpacyExtractor()]
+    if settings.has_gemini:
+        return [GeminiExtractor(settings, store, meter), SpacyExtractor()]
+    return [SpacyExtractor()]

@@ -4,10 +4,11 @@ Tagging is a job of its own, so a twin can answer from a file before its entitie
 """
 
 import re
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from itertools import groupby
 
 from ingestion.entities import EntityExtraction
+from ingestion.entities.llm import locate_names
 from ingestion.events.upload import shorten_key
 from ingestion.events.versions import get_item_id
 from memory.journal.entity_progress import EntityProgress
@@ -31,20 +32,17 @@ ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]
 class MentionTagger:
     """Works through a person's journal in batches, resuming from a stored position.
 
-    The items of a large import go to `extract_bulk` if it is given, so that they cost no LLM tokens.
+    Args:
+        skips_queued: Leave out the person's own queued texts, whose names the LLM lists as it reads them.
     """
 
     def __init__(
-        self,
-        journal: PostgresJournal,
-        names: EntityProgress,
-        extract: ExtractEntities,
-        extract_bulk: ExtractEntities | None = None,
+        self, journal: PostgresJournal, names: EntityProgress, extract: ExtractEntities, *, skips_queued: bool = False
     ) -> None:
         self._journal = journal
         self._names = names
         self._extract = extract
-        self._extract_bulk = extract_bulk or extract
+        self._skips_queued = skips_queued
 
     async def tag_next_batch(self, person: str) -> bool:
         """Journal the named entities of a person's next batch of texts, and advance the position. Safe to retry.
@@ -62,24 +60,27 @@ class MentionTagger:
             return False
 
         texts, last = _take_batch(events)
-        for is_bulk, batch in groupby(texts, _is_of_bulk_import):
-            await self._tag(person, list(batch), self._extract_bulk if is_bulk else self._extract)
+        if self._skips_queued:
+            texts = [text for text in texts if not _was_queued(text.event)]
+        if texts:
+            await self._tag(person, texts)
         return await self._names.advance(person, position, last)
 
-    async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]], extract: ExtractEntities) -> None:
+    async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]]) -> None:
         """Find the named entities of the texts, and journal them.
 
         Several uploads share a request. Each result is journaled as part of its own upload.
         """
         with bind_scope(twin=person, transaction=texts[0].transaction_id):
-            events = await build_mention_events(texts, extract)
+            events = await build_mention_events(texts, self._extract)
         transactions = {_make_key(text): text.transaction_id for text in texts}
         for transaction, batch in groupby(events, lambda new: transactions[new.key]):
             await self._journal.append(list(batch), transaction)
 
 
-def _is_of_bulk_import(text: StoredEvent[TextImported]) -> bool:
-    return isinstance(text.event, ItemImported) and text.event.is_bulk
+def _was_queued(text: TextImported) -> bool:
+    """Return whether a text is the person's own, and was left to the text queue."""
+    return text.deferred and (isinstance(text, ChunkImported) or text.own)
 
 
 def _make_key(source: NewEvent[TextImported]) -> str:
@@ -151,6 +152,23 @@ async def build_mention_events(
         for source, extraction in zip(sources, extractions, strict=True)
         if extraction.mentions or extraction.failed
     ]
+
+
+def build_name_events(
+    sources: Sequence[NewEvent[TextImported]], names: Mapping[str, str]
+) -> list[NewEvent[EntitiesFound]]:
+    """Build the events for the `names`, with their entity types, that an LLM has listed for these texts.
+
+    A text gets one only if it is the first of its file to mention a name, because retrieval looks names up in all texts.
+    """
+    seen: set[tuple[str, str]] = set()
+    events = []
+    for source in sources:
+        mentions = locate_names(source.event.text, names) if _is_taggable(source.event) else []
+        if new := {(source.event.sha256, mention.text) for mention in mentions} - seen:
+            seen |= new
+            events.append(_build_mention_event(source, EntityExtraction(mentions=mentions, extractor="llm")))
+    return events
 
 
 def _build_mention_event(source: NewEvent[TextImported], extraction: EntityExtraction) -> NewEvent[EntitiesFound]:

@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Annotated, Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from pydantic import Field, SkipValidation, TypeAdapter
+from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
 
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
@@ -56,10 +56,18 @@ _Claim = Annotated[ValueClaim | Dismissal, Field(discriminator="kind")]
 _CLAIM_TYPE = TypeAdapter[ValueClaim | Dismissal](_Claim)
 
 
+class NameGroup(Value):
+    """Names."""
+
+    type: str
+    texts: tuple[str, ...]
+
+
 class ExtractionResponse(Value):
     """The answer."""
 
     statements: tuple[SkipValidation[_Claim], ...]  # `GroundedBatch` validates each by itself.
+    names: tuple[OnErrorOmit[NameGroup], ...] = ()
 
 
 def parse_claim(claim: object) -> ValueClaim | Dismissal:
@@ -151,6 +159,7 @@ class GroundedBatch:
         statements: The accepted claims.
         problems: What is wrong with each of the other claims, worded for the LLM.
         unread: An `Unread` statement for each of those that may be a limit or a secret.
+        names: The entity type of each name that the LLM has listed.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         cautions: What the person should know about the reading.
         mixes_files: A quote may come from either of two files.
@@ -164,6 +173,7 @@ class GroundedBatch:
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     problems: list[str] = field(default_factory=list[str])
     unread: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
+    names: dict[str, str] = field(default_factory=dict[str, str])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     cautions: set[Caution] = field(default_factory=set[Caution])
     mixes_files: bool = False
@@ -183,12 +193,18 @@ class GroundedBatch:
             except (ValueError, ArithmeticError, RequestError) as error:
                 self._reject(claim if isinstance(claim, dict) else {}, error)
 
+    def add_names(self, groups: Sequence[NameGroup]) -> None:
+        """Note the names that the LLM has listed. They are checked when they are located in a text."""
+        for group in groups:
+            self.names |= dict.fromkeys(group.texts, group.type.upper())
+
     def keep_omitted(self, earlier: "GroundedBatch") -> None:
         """Take over the valid statements of an `earlier` answer that this repair of it has left out."""
         repeated = {(found.source, found.statement.key) for found in self.statements}
         self.statements += [
             found for found in earlier.statements if (found.source, found.statement.key) not in repeated
         ]
+        self.names |= earlier.names
         self.dismissed += earlier.dismissed
         self.cautions |= earlier.cautions
         self.mixes_files |= earlier.mixes_files

@@ -77,6 +77,7 @@ async def _extract_with_llm(
     batches = await extract_batches(model, texts, author, known)
     statements = [found for batch in batches for found in (*batch.statements, *batch.unread)]
     cautions = frozenset(caution for batch in batches for caution in batch.cautions)
+    names = {name: kind for batch in batches for name, kind in batch.names.items()}
 
     allergies = await _find_allergies(texts, author)
     dismissed = [span for batch in batches for span in batch.dismissed]
@@ -84,7 +85,9 @@ async def _extract_with_llm(
         stated = [allergy for allergy in allergies if texts[allergy.source].file == file]
         extracted = [found for found in statements if texts[found.source].file == file]
         statements += _select_missed_allergies(stated, extracted, dismissed)
-    return Extraction(statements=sorted(statements, key=lambda found: (found.source, found.start)), cautions=cautions)
+
+    statements.sort(key=lambda found: (found.source, found.start))
+    return Extraction(statements=statements, names=names, cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:

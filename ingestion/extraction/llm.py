@@ -98,6 +98,7 @@ async def _request(
         projects = [id for id, _ in author.projects]
         batch = GroundedBatch(segments, shown, zone, projects, known)
         batch.add_claims(response.statements)
+        batch.add_names(response.names)
         if readings:
             batch.keep_omitted(readings[-1])
         readings.append(batch)

@@ -33,6 +33,8 @@ private: its sentence is secret or intimate, beyond a bare limit.
 area: {", ".join(get_args(EntryCategory))}.
 more: give what holds for one kind of occasion its `occasion`, and what is temporary its last day as `until` \
 (a week for a wish about an undated event).
+names: the distinct proper names in the texts, copied exactly, by type: PERSON, NORP, FAC, ORG, GPE, LOC, PRODUCT, \
+EVENT, WORK_OF_ART, LAW, LANGUAGE.
 
 Example: "Lost my job, so 15 euros tops for lunch." gives \
 {{"kind":"price","amount":15,"currency":"EUR","quote":"15 euros tops","audience":"mediator",\

@@ -112,11 +112,13 @@ class Extraction(Value):
     """The statements that were found, and what their author should know about the reading.
 
     Attributes:
+        names: The OntoNotes type of each name that an LLM has seen in the texts.
         unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
             without an LLM. A text without any is left out.
     """
 
     statements: tuple[ExtractedStatement, ...] = ()
+    names: dict[str, str] = Field(default_factory=dict)
     unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
     cautions: frozenset[Caution] = frozenset()
 

@@ -3,7 +3,6 @@
 import asyncio
 import logging
 import time
-from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from importlib import import_module
@@ -12,7 +11,7 @@ from typing import Any
 from actors.directory import Directory
 from actors.profile_editor import ProfileEditor
 from actors.runtime import ActorUnavailable
-from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
+from ingestion.entities import EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
 from ingestion.live_calendars import LiveCalendars
@@ -155,14 +154,13 @@ class Dispatcher:
 
         if person is None:
             await adapters.names.enqueue_all()
-        elif model is None and not adapters.settings.has_gemini:
-            return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, can_wait=True))
+        elif not adapters.settings.has_gemini:
+            has_llm = model is not None
+            return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, has_llm, can_wait=True))
         else:
             llm = adapters.llm
-            extractor = EntityExtractor(select_backends(llm.settings, model, llm.traffic, llm.meter))
-            with_spacy = partial(self._pool.run, _extract_with_spacy, can_wait=True)
-            extract_bulk = extractor.extract if adapters.settings.has_gemini else with_spacy
-            tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, extract_bulk)
+            extractor = EntityExtractor(select_backends(llm.settings, llm.traffic, llm.meter))
+            tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract)
             try:
                 await tagger.tag_next_batch(person)
             finally:
@@ -208,15 +206,11 @@ async def _read_files_offline(adapters: Adapters, person: str) -> bool:
     return await QueueReader(adapters, person, None).read_files()
 
 
-async def _tag_mentions(adapters: Adapters, person: str) -> bool:
+async def _tag_mentions(adapters: Adapters, person: str, has_llm: bool) -> bool:
     """Find the named entities in the next batch of a person's texts with spaCy. Return whether to go on."""
-    tagger = MentionTagger(adapters.journal, adapters.names, partial(_extract_with_spacy, adapters))
+    extractor = EntityExtractor([SpacyExtractor()])
+    tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, skips_queued=has_llm)
     return await tagger.tag_next_batch(person)
-
-
-async def _extract_with_spacy(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
-    """Return each text's named entities. It takes `adapters` only to be a `WorkerStep`."""
-    return await EntityExtractor([SpacyExtractor()]).extract(texts)
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:

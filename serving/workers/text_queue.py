@@ -24,6 +24,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.claims import ClaimHistory
+from ingestion.events.mentions import build_name_events
 from ingestion.events.statements import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
@@ -188,12 +189,15 @@ class FileReader:
         for files in by_upload.values():
             hashes = {file.sha256 for file in files}
             of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
-            await self._commit_upload(files, of_upload, state, is_rereading=queued[0].state == "again")
+            await self._commit_upload(
+                files, of_upload, extraction.names, state, is_rereading=queued[0].state == "again"
+            )
 
     async def _commit_upload(
         self,
         files: Sequence[QueuedFile],
         found: Mapping[StoredText, Sequence[ExtractedStatement]],
+        names: Mapping[str, str],
         state: TextState | None,
         *,
         is_rereading: bool,
@@ -210,6 +214,9 @@ class FileReader:
         uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
         ids = {text.id for text in found}
         keys = await self._queue.list_keys(ids)
+
+        wants_names = adapters.settings.ingestion.entities and not adapters.settings.has_gemini
+        named = build_name_events([text.stored for text in found], names) if wants_names else []
 
         async def plan(query: EventQuery) -> list[NewEvent]:
             """Return the events to append, given the journal as it is under the stream's lock.
@@ -228,7 +235,7 @@ class FileReader:
             update = _ProfileUpdate(self._fold(events), claims, project, uploads, now)
             if state == "failed":
                 return list(update.add_unread(stated))
-            return [*update.merge(stated, is_rereading=is_rereading), *claims.build_silencing_events()]
+            return [*update.merge(stated, is_rereading=is_rereading), *claims.build_silencing_events(), *named]
 
         finish = partial(self._queue.finish, files, dict.fromkeys(ids, state))
         await adapters.journal.transact(self._stream, plan, transaction, finish)

@@ -40,7 +40,6 @@ CLAIMS = (
 SCRIPTS = sushi_model.SCRIPTS | {
     "Consolidation": lambda _: {},
     "ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS),
-    "EntityResponse": lambda _: EntityReply({0: [("Reykjavik", "GPE")]}).text,
 }
 FAST_RETRIES = {
     "PARLEY_MODEL__RETRIES": "0",

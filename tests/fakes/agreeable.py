@@ -12,7 +12,6 @@ DECISION = "We take the middle way."
 
 _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
 _FIXED: dict[str | None, object] = {
-    "EntityResponse": {"texts": []},
     "ContextOutput": {"context": []},
     "WrittenValues": {"values": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},

@@ -17,6 +17,7 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileKey
 from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.events.imports import EntitiesFound
 from parley.events.twin import PreferenceStated
 from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
@@ -101,6 +102,20 @@ async def test_each_upload_has_one_request_and_waits_for_no_other(rig: JobRig) -
     for statement in await load_statements(rig.harness, "bea"):
         assert statement.span
         assert await rig.adapters.originals.read_text(statement.span.document) == statement.quote.encode()
+
+
+async def test_names_come_from_the_call_that_extracts_entries(rig: JobRig) -> None:
+    names = [{"type": "gpe", "texts": ["Lisbon", "Atlantis"]}, {"type": "WEATHER", "texts": ["rain"]}, "Olga"]
+    rig.answer = AsyncMock(return_value={"statements": [], "names": names})
+    files = await rig.upload("named", "I met Olga in Lisbon, in the rain.")
+    await Dispatcher(rig.adapters)(READ_FILE_TASK, dict(files[0]))
+    await Dispatcher(rig.adapters)(EXTRACT_ENTITIES_TASK, {"person": "named"})
+
+    assert await rig.run(files)
+
+    [found] = await events(rig.harness, "named", EntitiesFound)
+    assert [(mention.type, mention.text, mention.start) for mention in found.event.mentions] == [("GPE", "Lisbon", 14)]
+    assert len(rig.prompts) == 1
 
 
 async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig: JobRig) -> None:

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import httpx
 import pytest
 
-from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
+from ingestion.entities.llm import GeminiExtractor
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
@@ -150,10 +150,11 @@ async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs
         before = len(server.requests)
         await run(model)
         assert len(server.requests) == before + 1, job.llm
-    extractor = GeminiExtractor(load_settings()) if route == GEMINI else LlmEntityExtractor(model)
-    [[mention]] = await extractor.find(["We met in Lisbon."])
-    await extractor.close()
-    assert mention.text == "Lisbon"
+    if route == GEMINI:
+        extractor = GeminiExtractor(load_settings())
+        [[mention]] = await extractor.find(["We met in Lisbon."])
+        await extractor.close()
+        assert mention.text == "Lisbon"
     assert "That does not fit" not in str(server.prompts)
 
 
