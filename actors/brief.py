@@ -4,9 +4,9 @@ Only posts are read, and what `DisclosurePolicy.list_sayable` allows. So a twin 
 exactly like one that does not know.
 """
 
+import logging
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple, Self
@@ -33,6 +33,8 @@ from parley.records import Value
 from parley.rooms.debate import Source, SpeakingMode
 from parley.schedule import Period
 from parley.text.words import measure_overlap
+
+log = logging.getLogger(__name__)
 
 MAX_WANTS = 40
 """The most tastes and opinions in a brief, and the most skills beside them."""
@@ -206,8 +208,10 @@ class Briefer:
     ) -> list[ProfileEntry]:
         """Return entries with the most relevant first. If they are too many, the LLM keeps those on the topic."""
         if self.model and len(entries) > MAX_WANTS:
-            with suppress(LlmError):
+            try:
                 return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
+            except LlmError as error:
+                log.warning("The LLM did not shortlist a brief; code does", extra={"code": error.code})
 
         by_source = {Source(id=entry.id, text=entry.wording): entry for entry in sort_by_date(entries)}
         return [by_source[source] for source in await self._sort_by_words(list(by_source), searches)]

@@ -6,26 +6,23 @@ fit a budget, all go in. Otherwise the hard limits do, and the entries that Mem0
 
 import logging
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from itertools import batched
 from math import ceil
 from uuid import UUID
 
+from actors.profile.budget import BUDGET_TOKENS, select_entries, sort_by_ranking
 from actors.profile.fold import ProfileFold
-from actors.profile.validity import ExceptionIndex
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.errors import LlmError, RetrievalError
 from parley.identity import derive_id
-from parley.iterables import interleave, take_within
+from parley.iterables import take_within
 from parley.ports import MemoryStore
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import MAX_DETAILED, estimate_tokens
 from parley.rooms.question import RoomQuestion
 
 log = logging.getLogger(__name__)
-
-BUDGET_TOKENS = 6_000
-"""For the entries of one prompt, apart from hard limits. That is about 300 lines."""
 
 _MAX_SEARCHES_OF_A_KIND = 12
 _MAX_SEARCH_CHARS = 1_000
@@ -37,46 +34,6 @@ _HITS_OF_FEW = 400
 _FEW_SEARCHES = 6
 
 _FUSION_OFFSET = 3  # It is small, so that the best hits of one search outweigh the middling hits of many.
-
-
-def select_entries(
-    entries: Sequence[ProfileEntry], ranking: Sequence[str], budget: float = BUDGET_TOKENS
-) -> list[ProfileEntry]:
-    """Return all hard limits, and as many other entries as fit a `budget` of tokens.
-
-    The two kinds take turns, each best first, so that neither crowds out the other if the result is cut.
-
-    Args:
-        entries: What the prompt may see, oldest first.
-        ranking: Entry IDs, best first. Entries that it lacks follow, newest first.
-    """
-    ranked = sort_by_ranking({entry.id: entry for entry in entries}, ranking).values()
-    limits = [entry for entry in ranked if _is_limit(entry)]
-    limits.sort(key=lambda limit: limit.value.disclosure not in ("food", "access"))
-
-    others = [entry for entry in ranked if not _is_limit(entry)]
-    return interleave([limits, take_within(_put_exceptions_first(others), estimate_tokens, budget)])
-
-
-def _is_limit(entry: ProfileEntry) -> bool:
-    """Return whether an entry is a hard limit that has not ended."""
-    return entry.value.is_hard and entry.superseded_at is None
-
-
-def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> dict[str, Item]:
-    """Return items by ID in the order of a `ranking`, and then the others from last to first."""
-    return {id: items[id] for id in (*ranking, *reversed(list(items))) if id in items}
-
-
-def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
-    """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
-    exceptions = ExceptionIndex(entry for entry in entries if entry.is_narrow)
-    seen: set[str] = set()
-    for entry in entries:
-        for shown in (*exceptions.find(entry), entry):
-            if shown.id not in seen:
-                seen.add(shown.id)
-                yield shown
 
 
 def join_searches(texts: Sequence[str], limit: int = _MAX_SEARCHES_OF_A_KIND) -> list[str]:
@@ -143,7 +100,8 @@ class EntrySelector:
             return ()
         try:
             return join_searches(await self._expand(question, options))
-        except LlmError:  # The call for which they are meant reports an outage.
+        except LlmError as error:  # The call for which they are meant reports an outage.
+            log.warning("No searches were written; using only the question", extra={"code": error.code})
             return ()
 
     async def rank(self, searches: Sequence[str]) -> list[str]:

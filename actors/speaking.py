@@ -6,16 +6,16 @@ and their own posts, and the note is a choice among wordings. Without an LLM, a 
 
 import logging
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property, partial
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
+from actors.profile.budget import select_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
 from actors.relevance import SHORTLIST, ask_with_fitting
-from actors.selection import EntrySelector, join_searches, select_entries
+from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting
@@ -248,9 +248,11 @@ class Speaker:
         position would not use.
         """
         if self.model:
-            with suppress(LlmError):
+            try:
                 bearing = await ask_with_fitting(partial(SHORTLIST.run, self.model, self._describe_question()), entries)
                 return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
+            except LlmError as error:
+                log.warning("The LLM did not shortlist a note; code does", extra={"code": error.code})
 
         unreleased = list(filter(self._is_unreleased_wish, entries))
         _, used = self._propose_likes(unreleased)

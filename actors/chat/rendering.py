@@ -18,9 +18,9 @@ from actors.chat.prompts import (
     UNDO_NOTE,
 )
 from actors.chat.workspace import ToolResult
+from actors.profile.budget import select_entries
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
 from actors.profile.voice import build_style_prompt
-from actors.selection import select_entries
 from parley.iterables import interleave, take_within
 from parley.llm.answers import compose_conversation
 from parley.ports import ChatMessage

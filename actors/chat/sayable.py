@@ -5,8 +5,9 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from actors.matching.similarity import SimilarityService
+from actors.profile.budget import select_entries
 from actors.profile.disclosure import DisclosurePolicy
-from actors.selection import EntrySelector, select_entries
+from actors.selection import EntrySelector
 from parley.errors import RetrievalError
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date

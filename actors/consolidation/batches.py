@@ -8,7 +8,8 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from actors.consolidation.lines import EntryLine, measure_lines
-from actors.selection import EntrySelector, join_searches, sort_by_ranking
+from actors.profile.budget import sort_by_ranking
+from actors.selection import EntrySelector, join_searches
 from parley.iterables import interleave, take_within
 
 SMALL_REQUEST_CHARS = 24_000  # about 6,000 tokens

@@ -11,13 +11,14 @@ from statistics import fmean
 from typing import NamedTuple
 
 from actors.matching.tables import check_limits
+from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.checks import build_bare_request, check_issue, doubt_wording, excuse_absence, list_match_options
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
-from actors.selection import EntrySelector, join_searches, select_entries, sort_by_ranking
+from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
 from parley.options import Candidate, Option

@@ -3,8 +3,8 @@
 What it said in a room is read from that room, so that withdrawn words leave the log too.
 """
 
+import logging
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime
 
 from pydantic import Field
@@ -29,6 +29,8 @@ from serving.auth.rules import is_self
 from serving.auth.tokens import Caller, identify_caller
 from serving.room_index import read_config
 from serving.services import Services
+
+log = logging.getLogger(__name__)
 
 _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
 _SPEECH = (PassStarted, PositionWritten, TwinReplied, Submitted, RoundStarted)
@@ -119,9 +121,11 @@ async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Debate:
     """Read what was said in a room, without its drafts and counts. Only a plan's ballots are read, as they quote."""
     kinds = (*_SPEECH, BallotCast) if config.proposal.plan else _SPEECH
     debate = Debate()
-    with suppress(InvalidEventError):  # One room must not break the log.
+    try:
         for stored in await journal.read_kinds(room_address(config.proposal.room), kinds):
             debate.record(stored)
+    except InvalidEventError:  # One room must not break the log.
+        log.error("The disclosure log omits a room with an invalid event", extra={"room": config.proposal.room})
     return debate
 
 

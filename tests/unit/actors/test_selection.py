@@ -10,7 +10,7 @@ import pytest
 from actors.chat.sayable import select_sayable
 from actors.matching.job import build_matcher
 from actors.matching.similarity import SimilarityService
-from actors.selection import select_entries
+from actors.profile.budget import select_entries
 from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config

@@ -11,8 +11,8 @@ import pytest
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
+from actors.profile.budget import select_entries
 from actors.profile.forms import Form
-from actors.selection import select_entries
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.mediator_llm import build_mediator

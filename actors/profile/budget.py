@@ -1,0 +1,51 @@
+"""Fit ranked entries into a prompt's budget of tokens. `actors.selection` ranks them."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from actors.profile.validity import ExceptionIndex
+from parley.iterables import interleave, take_within
+from parley.profile.entries import ProfileEntry
+from parley.profile.lines import estimate_tokens
+
+BUDGET_TOKENS = 6_000
+"""For the entries of one prompt, apart from hard limits. That is about 300 lines."""
+
+
+def select_entries(
+    entries: Sequence[ProfileEntry], ranking: Sequence[str], budget: float = BUDGET_TOKENS
+) -> list[ProfileEntry]:
+    """Return all hard limits, and as many other entries as fit a `budget` of tokens.
+
+    The two kinds take turns, each best first, so that neither crowds out the other if the result is cut.
+
+    Args:
+        entries: What the prompt may see, oldest first.
+        ranking: Entry IDs, best first. Entries that it lacks follow, newest first.
+    """
+    ranked = sort_by_ranking({entry.id: entry for entry in entries}, ranking).values()
+    limits = [entry for entry in ranked if _is_limit(entry)]
+    limits.sort(key=lambda limit: limit.value.disclosure not in ("food", "access"))
+
+    others = [entry for entry in ranked if not _is_limit(entry)]
+    return interleave([limits, take_within(_put_exceptions_first(others), estimate_tokens, budget)])
+
+
+def _is_limit(entry: ProfileEntry) -> bool:
+    """Return whether an entry is a hard limit that has not ended."""
+    return entry.value.is_hard and entry.superseded_at is None
+
+
+def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> dict[str, Item]:
+    """Return items by ID in the order of a `ranking`, and then the others from last to first."""
+    return {id: items[id] for id in (*ranking, *reversed(list(items))) if id in items}
+
+
+def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
+    """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
+    exceptions = ExceptionIndex(entry for entry in entries if entry.is_narrow)
+    seen: set[str] = set()
+    for entry in entries:
+        for shown in (*exceptions.find(entry), entry):
+            if shown.id not in seen:
+                seen.add(shown.id)
+                yield shown
