@@ -159,7 +159,7 @@ def build_name_events(
 ) -> list[NewEvent[EntitiesFound]]:
     """Build the events for the `names`, with their entity types, that an LLM has listed for these texts.
 
-    A text gets one only if it is the first of its file to mention a name, because retrieval looks names up in all texts.
+    Only the first text of a file to mention a name gets one, because retrieval looks names up in all texts.
     """
     seen: set[tuple[str, str]] = set()
     events = []
