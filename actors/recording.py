@@ -58,13 +58,14 @@ class Recorder:
         return [id for id in event_ids if id in unread]
 
     async def record(
-        self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False
+        self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False, may_set_aside: bool = False
     ) -> list[StoredEvent]:
         """Extract the first of these unread events, a post together with the others of its project.
 
         Args:
             states_nothing: The LLM that answered this message found no statement in it. A reply to the twin's
                 question is extracted all the same: a bare "yes" can state a limit.
+            may_set_aside: A message with a sentence on which the LLM fails is set aside, and the rest is recorded.
 
         Returns:
             The new events, which are journaled in the first one's transaction.
@@ -86,7 +87,7 @@ class Recorder:
 
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
         sources = await self._build_sources(pending)
-        sources = [text.replace(states_nothing=states_nothing) for text in sources]
+        sources = [text.replace(states_nothing=states_nothing, may_be_set_aside=may_set_aside) for text in sources]
         costs: list[Cost] = []
         with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
             extraction = await self._extract(first, sources, author, known)
@@ -98,8 +99,7 @@ class Recorder:
             report = ExtractionFinished(source=str(source.id), statements=0, unread=extraction.unread.get(number, ()))
             if number == 0:
                 report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
-            events += self._retract_unread(source)
-            events += self._build_events(source, _select_statements(extraction, number), report)
+            events += self._build_outcome(source, _select_statements(extraction, number), report)
 
         written = await self._journal.append(events, first.transaction_id, fence=fence)
         self._last_report = written[-1]
@@ -179,6 +179,16 @@ class Recorder:
             sources.append(source)
         return sources
 
+    def _build_outcome(
+        self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
+    ) -> list[NewEvent]:
+        """Build the events that finish a message, or set it aside. Setting it aside again changes nothing."""
+        if not any(statement.is_set_aside for statement in statements):
+            return [*self._retract_set_aside(source, statements), *self._build_events(source, statements, report)]
+
+        is_new = report.source not in self._fold.state.set_aside
+        return self._build_events(source, statements if is_new else (), report.replace(is_set_aside=True))
+
     def _build_events(
         self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
     ) -> list[NewEvent]:
@@ -194,13 +204,22 @@ class Recorder:
             for key, event in events.items()
         ]
 
-    def _retract_unread(self, source: StoredEvent) -> list[NewEvent]:
-        """Build the event, if any is needed, that retracts the unread sentences of a message that was set aside."""
+    def _retract_set_aside(self, source: StoredEvent, statements: Sequence[Statement]) -> list[NewEvent]:
+        """Build the event, if any is needed, that retracts what a message gave when it was set aside.
+
+        That is its unread sentences, and the entries that its new `statements` repeat, unless they were corrected.
+        """
         ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", self._fold.state.set_aside.get(str(source.id), 0))
-        unread = [id for id in ids if id in self._fold.statements and self._fold.statements[id].is_unread]
-        if not unread:
+        repeated = {statement.key for statement in statements}
+        outdated = []
+        for id in ids:
+            old = self._fold.statements.get(id)
+            if old and (old.is_unread or (old.key in repeated and id not in self._fold.state.corrected)):
+                outdated.append(id)
+        if not outdated:
             return []
-        event = Retracted(ids=tuple(unread))
+
+        event = Retracted(ids=tuple(outdated))
         return [NewEvent(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
 
     def _list_statement_ids(self, name: str, count: int) -> list[str]:

@@ -26,9 +26,9 @@ from actors.selection import EntrySelector
 from graph.ontology import twin
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
-from parley.events.twin import Confided
+from parley.events.twin import Confided, ExtractionFinished
 from parley.identity import new_transaction, person_group, twin_address
-from parley.journal import NewEvent, StoredEvent
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
@@ -259,10 +259,15 @@ class TwinMemory:
         await self.read_ahead_of_queue()
         return is_importing or bool(self.fold.state.unextracted)
 
-    async def read_messages(self, event_ids: Sequence[str]) -> None:
-        """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError."""
+    async def read_messages(self, event_ids: Sequence[str]) -> list[str]:
+        """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError.
+
+        Returns:
+            The IDs of those that are set aside, because the LLM fails on one of their sentences.
+        """
         await self.catch_up()
-        await self._extract(event_ids)
+        await self._extract(event_ids, may_set_aside=True)
+        return self.recorder.list_unread(event_ids)
 
     async def set_messages_aside(self, event_ids: Sequence[str]) -> None:
         """Stop waiting for messages that cannot be read, and put them on the person's list of unread text."""
@@ -310,7 +315,9 @@ class TwinMemory:
             log.warning("a message is left to the queue", extra={"error": type(error).__name__})
             await self._dependencies.queue_messages(self.principal.uid, event_ids)
 
-    async def _extract(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+    async def _extract(
+        self, event_ids: Sequence[str], *, states_nothing: bool = False, may_set_aside: bool = False
+    ) -> None:
         """Extract entries from the unread ones of these messages, in order, so that each can supersede the last."""
         while self.recorder.list_unread(event_ids):
             if self._dependencies.model:  # The lock's holder may have more time for the LLM than this caller.
@@ -321,8 +328,12 @@ class TwinMemory:
             try:
                 if unread := self.recorder.list_unread(event_ids):
                     with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
-                        written = await self.recorder.record(unread, self.fence, states_nothing=states_nothing)
+                        written = await self.recorder.record(
+                            unread, self.fence, states_nothing=states_nothing, may_set_aside=may_set_aside
+                        )
                     await self._apply_written(written)
+                    tried = {report.source for report in select_events(written, ExtractionFinished)}
+                    event_ids = [id for id in unread if id not in tried]
             finally:
                 self._extraction_lock.release()
 

@@ -12,12 +12,23 @@ from parley.profile.entries import Statement
 
 
 def merge_readings(
-    old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
+    old: Mapping[str, Statement], found: Sequence[Statement], corrected: Container[str]
 ) -> tuple[list[Statement], list[str]]:
     """Compare a text's newly `found` statements with its `old` ones. Return those to add, and the IDs to retract.
 
     Entries that the person has `corrected` stay. A new statement is as private as the old ones from its place.
+    Where the LLM has failed, the old entries stay too.
     """
+    failed = [statement.span for statement in found if statement.is_set_aside]
+    still_unread = {(statement.key, statement.span) for statement in found if statement.is_unread}
+    kept = {}
+    for id, statement in old.items():
+        is_not_reread = not statement.is_unread and any(spans_overlap(statement.span, span) for span in failed)
+        if is_not_reread or (statement.key, statement.span) in still_unread:
+            kept[id] = (statement.key, statement.span)
+
+    old = {id: statement for id, statement in old.items() if id not in kept}
+    found = [statement for statement in found if (statement.key, statement.span) not in kept.values()]
     entries = [statement for statement in old.values() if not statement.is_unread]
     new = []
     for statement in found:

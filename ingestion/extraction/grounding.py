@@ -145,6 +145,15 @@ class Segment(NamedTuple):
         """The segment's position in UTF-8 bytes."""
         return ByteRange(self.parent.index, self.parent.offsets[self.start], self.parent.offsets[self.end])
 
+    def mark_unread(self, failed: Literal["one"] | None = None) -> ExtractedStatement:
+        """Return the private statement that these words were not understood, or that the LLM has `failed` on them."""
+        words = Segment(self.parent, self.end - len(self.text.lstrip()), self.start + len(self.text.rstrip()))
+        value = Unread(fingerprint=fingerprint_sentence(words.text), failed=failed)
+        at = self.parent.source.written_at
+        statement = Statement(value=value, quote=words.text, origin="llm", stated_at=at, valid_from=at)
+        source, start, end = words.byte_range
+        return ExtractedStatement(statement=statement.make_private(), source=source, start=start, end=end)
+
 
 @dataclass
 class GroundedBatch:
@@ -218,11 +227,7 @@ class GroundedBatch:
             return
 
         sentence = _guess_sentence(f"{quote} {claim.get('object', '')}", self.segments)
-        value = Unread(fingerprint=fingerprint_sentence(sentence.text))
-        at = sentence.parent.source.written_at
-        statement = Statement(value=value, quote=sentence.text, origin="llm", stated_at=at, valid_from=at)
-        source, start, end = sentence.byte_range
-        self.unread.append(ExtractedStatement(statement=statement.make_private(), source=source, start=start, end=end))
+        self.unread.append(sentence.mark_unread())
 
     def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
         """Record a claim as a statement or dismissal, unless it quotes somebody else. Raises ValueError if wrong."""

@@ -2,22 +2,25 @@
 
 import asyncio
 import re
-from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
+from ingestion.extraction.halving import CONTEXT_CHARS, BatchReader, Surroundings
 from ingestion.extraction.prompts import (
     CLAIMED_TEXT_CONTEXT,
     CONTEXT_NOTE,
+    HARMLESS_TEXT,
     KNOWN_ENTRIES_NOTE,
     PROJECTS_NOTE,
     SYSTEM_PROMPT,
     TO_ASSISTANT_CONTEXT,
     UNDATED_NOTE,
 )
-from parley.errors import LlmTooLarge, LlmUnusable
+from parley.errors import LlmUnusable
 from parley.llm.answers import ask_and_read, compose_prompt
+from parley.llm.cached import CachedModel
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
@@ -30,8 +33,6 @@ MAX_BATCH_CHARS = 25_000
 PARALLEL_BATCHES = 8
 """For one person. It is a quarter of an endpoint's initial concurrency, which leaves room for chats and rooms."""
 _MAX_FRAGMENT_CHARS = 60
-_MIN_SPLIT_CHARS = 400
-_CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
 
@@ -42,53 +43,65 @@ async def extract_batches(
     """Return one result per request, in text order. No request depends on another, so several run at once.
 
     Statements may supersede `known` entries, except those of an import, for which the LLM is shown none.
-    A request is repeated in two halves if it is too long, if its response is cut off, or if a quote fits two files.
+    A request that fails is halved. If the texts `may_be_set_aside`, a further result has the sentences at fault.
 
     Raises:
-        LlmError: If a request fails or its response is invalid.
+        LlmError: A request has failed, and nothing can be set aside for it.
     """
     slots = asyncio.Semaphore(PARALLEL_BATCHES)
 
     async def read(segments: list[Segment]) -> list[GroundedBatch]:
         async with slots:
-            return await _read_batch(model, segments, author, known)
+            return await _read_batch(model, author, known, segments)
 
     results = await finish_all(map(read, _build_batches(texts, author)))
     return [batch for result in results for batch in result]
 
 
 async def _read_batch(
-    model: ChatModel, whole: list[Segment], author: Author, known: Sequence[Statement]
+    model: ChatModel, author: Author, known: Sequence[Statement], segments: Sequence[Segment]
 ) -> list[GroundedBatch]:
     """Ask the LLM about a batch, in halves if necessary."""
-    pending = deque([whole])
-    batches: list[GroundedBatch] = []
-    while pending:
-        segments = pending.popleft()
-        try:
-            batch = await _request(model, segments, author, known)
-        except LlmTooLarge:
-            if len(segments) == 1 and len(segments[0].text) < _MIN_SPLIT_CHARS:
-                raise
-            pending.extendleft(reversed(_halve_batch(segments)))
-            continue
+    source = segments[0].parent.source
+    harmless = _build_segment(SourceText(text=HARMLESS_TEXT, written_at=source.written_at), author)
+    uncached = model.uncached if isinstance(model, CachedModel) else model
+    reader = BatchReader(
+        request=partial(_request, model, author, known),
+        probe=partial(_request, uncached, author, (), [harmless]),
+        may_set_aside=source.may_be_set_aside,
+    )
+    await reader.read(segments)
+    if not reader.set_aside:
+        return reader.results
 
-        if batch.mixes_files:
-            pending.extendleft(reversed(_halve_batch(segments)))
-        else:
-            batches.append(batch)
-    return batches
+    unread = [sentence.mark_unread(failed="one") for sentence in reader.set_aside]
+    return [*reader.results, GroundedBatch(reader.set_aside, (), ZoneInfo(author.timezone), unread=unread)]
+
+
+def _build_segment(source: SourceText, author: Author) -> Segment:
+    """Return the whole of a text as a segment."""
+    return Segment(IndexedText(0, source, author), 0, len(source.text))
+
+
+def _isolate(segment: Segment, surroundings: Surroundings, author: Author) -> Segment:
+    """Return a copy of a segment that a request shows with nothing but these surroundings."""
+    return _build_segment(segment.parent.source.replace(text=segment.text, part=None, **surroundings._asdict()), author)
 
 
 async def _request(
-    model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
+    model: ChatModel,
+    author: Author,
+    known: Sequence[Statement],
+    segments: Sequence[Segment],
+    surroundings: Surroundings | None = None,
 ) -> GroundedBatch:
     """Ask the LLM about one batch of segments, and check its claims against their text.
 
     The valid claims of an answer count, whatever becomes of its repair. Raises `LlmUnusable` if there are only others.
     """
-    shown = _list_shown(known, segments)
-    data = "\n".join(_render_request(segments, author, shown))
+    shown = [] if surroundings else _list_shown(known, segments)
+    rendered = [_isolate(segments[0], surroundings, author)] if surroundings else segments
+    data = "\n".join(_render_request(rendered, author, shown))
     messages = compose_prompt(SYSTEM_PROMPT, "\n".join([*_list_notes(data), data]))
     readings: list[GroundedBatch] = []
 
@@ -173,13 +186,6 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
     yield Segment(parent, start, end)
 
 
-def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:
-    """Split a batch into two halves, or its only segment into shorter ones."""
-    if middle := len(segments) // 2:
-        return [segments[:middle], segments[middle:]]
-    return [[part] for part in _split_segment(segments[0], len(segments[0].text) * 2 // 3)]
-
-
 def _list_shown(known: Sequence[Statement], segments: Sequence[Segment]) -> list[Statement]:
     """Return the entries to show the LLM, oldest first: none for an import, and none that quote credentials."""
     if segments[0].parent.source.is_imported:
@@ -261,12 +267,12 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     """
     source = segment.parent.source
     text = segment.parent.text
-    preceding = max(0, segment.start - _CONTEXT_CHARS)
+    preceding = max(0, segment.start - CONTEXT_CHARS)
     context = (
         TO_ASSISTANT_CONTEXT if source.to_assistant else "",
         CLAIMED_TEXT_CONTEXT if source.is_claimed else "",
         source.context,
-        text[: min(preceding, _CONTEXT_CHARS)],
+        text[: min(preceding, CONTEXT_CHARS)],
         text[preceding : segment.start],
     )
 
@@ -274,7 +280,7 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     if source.question:
         yield _wrap("question", source.question)
     yield _wrap("text", segment.text, attributes)
-    if following := text[segment.end : segment.end + _CONTEXT_CHARS]:
+    if following := text[segment.end : segment.end + CONTEXT_CHARS]:
         yield _wrap("context", following)
 
 

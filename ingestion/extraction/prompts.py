@@ -83,3 +83,6 @@ REASON_NOT_FOUND = "no <text> has the words of `because`; copy them exactly, or 
 
 EMPTY_PERIOD = "`until` must be later than `since`"
 """Sent back for another attempt if a statement does not end after it begins."""
+
+HARMLESS_TEXT = "Good morning."
+"""Extracted after a failure, to tell a bad passage from a bad model or an outage."""

@@ -159,7 +159,7 @@ class EndpointLimiter:
             async with asyncio.timeout(self._settings.timeout_s) as permit.timer:
                 yield
         except TimeoutError as cause:
-            raise LlmError("The LLM did not answer in time.", retryable=True) from cause
+            raise LlmError("The LLM did not answer in time.", retryable=True, is_timeout=True) from cause
         finally:
             permit.timer = None
 

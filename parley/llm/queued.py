@@ -4,6 +4,7 @@ import asyncio
 import logging
 import random
 from collections.abc import Awaitable, Callable, Iterable, Sequence
+from contextvars import ContextVar
 
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
@@ -13,6 +14,9 @@ from parley.settings import ModelSettings
 from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
+
+RETRIES_TIMEOUTS = ContextVar[bool]("retries_timeouts", default=True)
+"""False for a caller that tries less text instead. Repeating a request that always hangs would look like an outage."""
 
 _CHARS_PER_TOKEN = 4
 
@@ -67,7 +71,13 @@ class RequestQueue:
                 place = place._replace(payer=None)
             except LlmError as error:
                 log.warning("the model failed", extra={"reason": error, "status": error.context.get("status")})
-                if not error.retryable or failures >= self._retries or self.limiter.now >= deadline:
+                is_left_to_caller = error.context.get("is_timeout") and not RETRIES_TIMEOUTS.get()
+                if (
+                    is_left_to_caller
+                    or not error.retryable
+                    or failures >= self._retries
+                    or self.limiter.now >= deadline
+                ):
                     raise LlmUnavailable(str(error), retryable=error.retryable, **error.context) from error
                 await asyncio.sleep(Backoff().compute_delay(failures, rng=random.Random()) * self._pause_scale)
                 failures += 1

@@ -166,6 +166,11 @@ class Statement(Value):
         return self.valid_from if self.is_dated or self.valid_from != self.stated_at else None
 
     @property
+    def is_set_aside(self) -> bool:
+        """Whether it marks a text on which the LLM has failed."""
+        return isinstance(self.value, Unread) and self.value.failed is not None
+
+    @property
     def is_unread(self) -> bool:
         """Whether it only marks a sentence that was not understood."""
         return self.value.type == "unread"

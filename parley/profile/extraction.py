@@ -51,6 +51,7 @@ class SourceText(Value):
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
         is_imported: It is from a file. An LLM reads it without the profile, and its entries are consolidated later.
+        may_be_set_aside: A sentence on which the LLM fails is searched for, which takes time, and marked as unread.
         is_recent: It was imported within a day of being written, so that "in two hours" can still matter.
         ahead_of_history: Older texts are read later, so offline rules keep a denial that ends nothing yet.
         states_nothing: An LLM has read it and found no statement, so it is extracted only if it names an allergy.
@@ -72,6 +73,7 @@ class SourceText(Value):
     to_twin: bool = False
     to_assistant: bool = False
     is_imported: bool = False
+    may_be_set_aside: bool = False
     is_recent: bool = False
     ahead_of_history: bool = False
     states_nothing: bool = False
@@ -79,7 +81,9 @@ class SourceText(Value):
 
     def mark_imported(self, now: datetime) -> "SourceText":
         """Return it as a text from a file that is read `now`."""
-        return self.replace(is_imported=True, is_recent=now - self.written_at < timedelta(days=1))
+        return self.replace(
+            is_imported=True, may_be_set_aside=True, is_recent=now - self.written_at < timedelta(days=1)
+        )
 
     @property
     def own_text(self) -> str:

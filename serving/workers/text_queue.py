@@ -3,7 +3,8 @@
 With an LLM, a step reads several batches at once, and journals each as soon as it is answered. Other steps consolidate
 the entries: now and then during a large import, and at the end of any.
 
-A batch that fails is halved until the texts at fault are found. Those become a dead letter, and count as unread.
+The extractor finds the sentences on which the LLM fails. Their texts are set aside with a dead letter, and so is a
+whole batch if the LLM fails on any text at all.
 
 A file's text comes from the journal, so what was forgotten or erased meanwhile is not sent. Its statements are
 journaled together with the queue's progress, under the import's transaction ID, so that erasure treats them as part
@@ -13,8 +14,8 @@ of the upload.
 import asyncio
 import logging
 import time
-from collections import defaultdict, deque
-from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence, Set
 from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -52,8 +53,8 @@ from serving.composition import Adapters
 
 log = logging.getLogger(__name__)
 
-MAX_FAILURES_IN_A_ROW = 15
-"""A batch, its halves, quarters and eighths. If all fail, the fault is not that of a few texts."""
+_BAD_PASSAGE = "The LLM refused a passage, or gave no usable answer about it in time. The rest was read."
+_INTERNAL_ERROR = "The text could not be read, because of an internal error."
 _OFFLINE_BATCH_CHARS = 500_000
 _LINGER_S = 0.2  # for a further upload
 _MAX_GATHER_S = 10.0  # for files that are still being parsed
@@ -134,13 +135,18 @@ class FileReader:
         if extraction.cautions:
             for file in await self._queue.list_files([texts[-1].id]):
                 await self._adapters.documents.report_cautions(file, extraction.cautions)
-        await self._commit(batch, texts, extraction, None if self._has_llm else "offline")
+
+        failed = {texts[found.source].id for found in extraction.statements if found.statement.is_set_aside}
+        await _write_dead_letters(
+            self._adapters, self._author.uid, [text for text in batch if text.id in failed], _BAD_PASSAGE
+        )
+        await self._commit(batch, texts, extraction, failed)
 
     async def set_aside(self, failed: Sequence[QueuedText]) -> None:
         """Put texts of one file on the person's list of unread text."""
         texts = await self._load(failed)
         extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
-        await self._commit(failed, texts, extraction, "failed")
+        await self._commit(failed, texts, extraction, {text.id for text in texts})
 
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
@@ -172,11 +178,11 @@ class FileReader:
         return fold
 
     async def _commit(
-        self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
+        self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, failed: Set[str]
     ) -> None:
         """Journal the statements extracted from the `queued` texts, in one commit for all files of an upload.
 
-        The texts get `state` in the same commit, or leave the queue for None.
+        The same commit records that they are read, or set aside if their IDs are among the `failed`.
         """
         found: dict[StoredText, list[ExtractedStatement]] = {text: [] for text in texts}
         for extracted in extraction.statements:
@@ -190,7 +196,7 @@ class FileReader:
             hashes = {file.sha256 for file in files}
             of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
             await self._commit_upload(
-                files, of_upload, extraction.names, state, is_rereading=queued[0].state == "again"
+                files, of_upload, extraction.names, failed, is_rereading=queued[0].state == "again"
             )
 
     async def _commit_upload(
@@ -198,7 +204,7 @@ class FileReader:
         files: Sequence[QueuedFile],
         found: Mapping[StoredText, Sequence[ExtractedStatement]],
         names: Mapping[str, str],
-        state: TextState | None,
+        failed: Set[str],
         *,
         is_rereading: bool,
     ) -> None:
@@ -209,7 +215,7 @@ class FileReader:
         project = files[0].project
         transaction = files[0].transaction_id
 
-        may_share = state != "failed" and project in await adapters.registry.get_memberships(uid)
+        may_share = project in await adapters.registry.get_memberships(uid)
         fields = {"person": self._author, "size": 0, "project": project if may_share else None}
         uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
         ids = {text.id for text in found}
@@ -233,11 +239,11 @@ class FileReader:
 
             stated = {text: text.list_statements(extracted, claims) for text, extracted in found.items()}
             update = _ProfileUpdate(self._fold(events), claims, project, uploads, now)
-            if state == "failed":
-                return list(update.add_unread(stated))
-            return [*update.merge(stated, is_rereading=is_rereading), *claims.build_silencing_events(), *named]
+            return [*update.merge(stated, failed, is_rereading=is_rereading), *claims.build_silencing_events(), *named]
 
-        finish = partial(self._queue.finish, files, dict.fromkeys(ids, state))
+        read = None if self._has_llm else "offline"
+        states: dict[str, TextState | None] = {id: "failed" if id in failed else read for id in ids}
+        finish = partial(self._queue.finish, files, states)
         await adapters.journal.transact(self._stream, plan, transaction, finish)
 
         replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(self._author.timezone), now)
@@ -263,20 +269,15 @@ class _ProfileUpdate:
         self._now = now
         self._index = StatementIndex(fold.statements)
 
-    def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[NewEvent]:
-        """Yield events for the statements that mark text as unread, except those that the text already has."""
-        for text, statements in found.items():
-            known = {own.key for own in text.select_own(self._index).values()}
-            for statement in statements:
-                if statement.key not in known:
-                    yield text.build_event(statement, self._uploads[text.sha256])
-
-    def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
+    def merge(
+        self, found: Mapping[StoredText, Sequence[Statement]], failed: Set[str], *, is_rereading: bool
+    ) -> Iterator[NewEvent]:
         """Yield the events that add each text's new statements, and retract the earlier ones that they replace.
 
         Further events share the text with the file's project, and keep its private sentences from it.
 
         Args:
+            failed: The IDs of the texts that are set aside. They are shared once all of their words are read.
             is_rereading: Whether the texts were read offline before, so that their project already has its copies.
         """
         for text, statements in found.items():
@@ -289,7 +290,7 @@ class _ProfileUpdate:
             for statement in added:
                 new = text.build_event(statement, upload)
                 yield new
-                if statement.private and self._project and (old or is_rereading):
+                if statement.private and not statement.is_set_aside and self._project and (old or is_rereading):
                     yield self._withhold(new, self._project)
 
             if retracted:
@@ -297,7 +298,7 @@ class _ProfileUpdate:
                 yield build_event(upload.person, key, self._now, Retracted(ids=tuple(retracted)))
 
             stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
-            if not is_rereading:
+            if not is_rereading and text.id not in failed:
                 withheld = [statement for statement in stated if statement.private]
                 yield from text.build_project_copies(upload, withheld, self._claims)
 
@@ -330,10 +331,14 @@ class QueueReader:
         """Have the person's twin extract entries from a batch of waiting messages. Return whether there was one."""
 
         async def read(batch: Batch) -> None:
-            """Have the twin read these messages, and take them off the queue."""
+            """Have the twin read these messages, and take those off the queue that it does not set aside."""
             ids = [text.id for text in batch]
-            await twin.call(TwinMemory.read_messages, ids)
-            await self._queue.mark(ids, None)
+            failed = await twin.call(TwinMemory.read_messages, ids)
+            await _write_dead_letters(
+                self._adapters, self._person, [text for text in batch if text.id in failed], _BAD_PASSAGE
+            )
+            await self._queue.mark(failed, "failed")
+            await self._queue.mark(set(ids).difference(failed), None)
 
         async def set_aside(batch: Batch) -> None:
             """Have the twin list these messages as unread, and mark them as failed."""
@@ -446,61 +451,40 @@ class QueueReader:
     async def _read_batch(
         self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
     ) -> None:
-        """Read a batch, halving any part that fails. Set aside the texts at fault."""
-        parts = deque([batch])
-        failed: list[QueuedText] = []
-        failures_in_a_row = 0
-        reason = ""
-
-        while parts and failures_in_a_row < MAX_FAILURES_IN_A_ROW:
-            part = parts.popleft()
-            failure = await self._attempt(read(part))
-            if failure is None:
-                failures_in_a_row = 0
-                continue
-
-            failures_in_a_row += 1
-            reason = failure
-            if middle := len(part) // 2:
-                parts += (part[:middle], part[middle:])
-            else:
-                failed += part
-
-        for part in parts:
-            failed += part
-        for texts in group_by_file(failed):
-            await self._write_dead_letter(texts[0], reason)
-            await set_aside(texts)
-            if len(failed) == len(batch) and len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
-                await self._queue.set_file_aside(texts[0])
-
-    async def _attempt(self, reading: Awaitable[None]) -> str | None:
-        """Await a reading. Return None on success, or the reason why it failed for good. An outage is raised."""
+        """Read a batch, or set all of it aside if the LLM fails whatever the words. An outage is raised."""
         try:
             with bind_scope(twin=self._person):
-                await self._report_outage(reading)
+                await self._report_outage(read(batch))
         except LlmUnavailable:
             raise
         except LlmError as error:
-            return str(error)
+            await _write_dead_letters(self._adapters, self._person, batch, str(error))
+            for texts in group_by_file(batch):
+                await set_aside(texts)
+                if len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
+                    await self._queue.set_file_aside(texts[0])
         except Exception as error:
             if is_outage(error):
                 raise
             log.error("a text cannot be read or stored", extra={"twin": self._person, "error": type(error).__name__})
-            return "The text could not be read, because of an internal error."
-        return None
+            parts = group_by_file(batch) if batch[0].sha256 else [[message] for message in batch]
+            if len(parts) > 1:  # That confines a bug to the file or message that triggers it.
+                for part in parts:
+                    await self._read_batch(part, read, set_aside)
+            else:
+                await _write_dead_letters(self._adapters, self._person, batch, _INTERNAL_ERROR)
+                await set_aside(batch)
 
-    async def _write_dead_letter(self, text: QueuedText, reason: str) -> None:
-        """Record that a text could not be read. Each file has one dead letter, and all messages share one."""
-        file = next(iter(await self._queue.list_files([text.id])), None)
-        place = {"upload": file.upload, "place": file.place} if file else {}
-        await self._adapters.documents.dead_letter_job(
-            READ_TEXT_TASK,
-            {"person": self._person} | place,
-            person=self._person,
-            source=file.source if file else "messages",
-            name=file.name if file else "Messages",
-            code="unread",
-            reason=reason,
-            attempts=1,
-        )
+
+async def _write_dead_letters(adapters: Adapters, person: str, failed: Batch, reason: str) -> None:
+    """Record that texts could not be read. Each file has one dead letter, and all messages share one."""
+    if not failed:
+        return
+
+    write = partial(
+        adapters.documents.dead_letter_job, READ_TEXT_TASK, person=person, code="unread", reason=reason, attempts=1
+    )
+    if failed[0].sha256 is None:
+        await write({"person": person}, source="messages", name="Messages")
+    for file in await TextQueue(adapters.postgres, person).list_files([text.id for text in failed]):
+        await write({"person": person, "upload": file.upload, "place": file.place}, source=file.source, name=file.name)

@@ -38,7 +38,7 @@ from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
 from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
-from serving.workers.text_queue import MAX_FAILURES_IN_A_ROW, QueueReader
+from serving.workers.text_queue import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -239,7 +239,25 @@ async def test_one_refused_message_fails_alone(ana: Writer, form: str) -> None:
     await ana.drain()
     assert await ana.list_unread() == [(JAZZ, "one")]
     assert await ana.list_subjects() == ["raw fish"]
-    assert len(ana.model.prompts) == 11
+    assert len(ana.model.prompts) == 13
+
+
+@pytest.mark.parametrize("form", FORMS)
+async def test_a_refused_sentence_stays_aside_alone_until_it_is_accepted(ana: Writer, form: str) -> None:
+    documents = ana.harness.adapters.documents
+    ana.model.error = LlmRefusal("It refused.")
+    ana.model.trigger = "jazz"
+    await ana.write(form, f"{JAZZ} {SUSHI}")
+    await ana.drain()
+    [letter] = await documents.list_dead_letters(ana.uid)
+    await documents.redrive(letter.id)
+    await ana.drain()
+    assert await ana.list_unread() == [(JAZZ, "one")]
+    assert await ana.list_subjects() == ["raw fish"]
+
+    await ana.redrive()
+    assert not await ana.list_unread()
+    assert await ana.list_subjects() == ["bebop", "raw fish"]
 
 
 @pytest.mark.parametrize("form", ["export", "posts"])
@@ -251,7 +269,7 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     ana.model.error = LlmRefusal("It refused.")
     await ana.write(form, SUSHI, *FILLER)
     await ana.drain()
-    assert len(ana.model.prompts) == MAX_FAILURES_IN_A_ROW
+    assert len(ana.model.prompts) == 2
     assert [failed for _, failed in await ana.list_unread()] == ["many"]
     await ana.redrive()
     assert not await ana.list_unread()

@@ -1,0 +1,88 @@
+"""A passage on which the LLM fails harms only itself."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from ingestion.extraction.job import build_extractor
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.ports import ChatMessage
+from parley.profile.extraction import Author, SourceText
+from tests.fakes.extraction import CarefulExtraction, claim
+
+NOW = datetime(2026, 5, 1, tzinfo=UTC)
+BAD = "I gave evidence about the assault."
+SESAME = "Sesame closes my throat."
+REFUSAL = LlmRefusal("No.")
+TIMEOUT = LlmUnavailable("It is late.", is_timeout=True)
+
+
+class Filter(CarefulExtraction):
+    """Fails if `BAD` is anywhere in a request, and on all requests after the first `lasts`."""
+
+    def __init__(self, error: LlmError, lasts: int = 1_000) -> None:
+        super().__init__(claim("allergy", SESAME, "sesame"))
+        self.error = error
+        self.lasts = lasts
+        self.calls = 0
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        self.calls += 1
+        if BAD in messages[-1].content or self.calls > self.lasts:
+            raise self.error
+        return await super().complete(messages, schema=schema)
+
+
+def write(text: str, **fields: Any) -> SourceText:
+    return SourceText(text=text, written_at=NOW, **fields).mark_imported(NOW)
+
+
+def write_diary(special: dict[int, str]) -> SourceText:
+    return write("".join(f"## Day {day}\n\nCafé at nine. {special.get(day, 'It rained.')}\n\n" for day in range(40)))
+
+
+async def read(model: Filter, *texts: SourceText) -> list[tuple[str, bool]]:
+    """Return the words at each statement's place, and whether they are set aside."""
+    extraction = await build_extractor(model).extract(texts, Author(uid="ana", name="Ana"))
+    return [
+        (texts[found.source].text.encode()[found.start : found.end].decode(), found.statement.is_set_aside)
+        for found in extraction.statements
+    ]
+
+
+@pytest.mark.parametrize("error", [REFUSAL, TIMEOUT, LlmTooLarge("It never stops."), LlmUnavailable("", status=504)])
+@pytest.mark.parametrize("day", [0, 17, 39])
+async def test_an_allergy_beside_a_bad_sentence_is_learned(error: LlmError, day: int) -> None:
+    assert await read(Filter(error), write_diary({day: f"{BAD} {SESAME}"})) == [(BAD, True), (SESAME, False)]
+
+
+async def test_many_bad_sentences_are_each_found() -> None:
+    diary = write_diary(dict.fromkeys(range(0, 40, 2), BAD) | {39: SESAME})
+    assert await read(Filter(REFUSAL), diary) == [*[(BAD, True)] * 20, (SESAME, False)]
+
+
+@pytest.mark.parametrize("field", ["context", "question"])
+async def test_somebody_elses_bad_message_does_not_cost_the_reply(field: str) -> None:
+    assert await read(Filter(REFUSAL), write("Hi."), write(SESAME, **{field: BAD})) == [(SESAME, False)]
+
+
+async def test_a_reply_keeps_its_question_if_an_earlier_message_is_at_fault() -> None:
+    model = Filter(REFUSAL)
+    await read(model, write("Yes.", context=BAD, question="Are you vegan?"))
+    assert "Are you vegan?" in model.prompts[-1]
+
+
+@pytest.mark.parametrize("lasts", range(12))
+async def test_an_outage_that_begins_at_any_request_sets_nothing_aside(lasts: int) -> None:
+    with pytest.raises(LlmUnavailable):
+        await read(Filter(TIMEOUT, lasts), write_diary({17: BAD}))
+
+
+@pytest.mark.parametrize(("error", "calls"), [(REFUSAL, 2), (LlmUnavailable("It is down.", status=503), 1)])
+async def test_nothing_is_halved_if_every_request_fails(error: LlmError, calls: int) -> None:
+    model = Filter(error, lasts=0)
+    with pytest.raises(type(error)):
+        await read(model, write_diary({}))
+    assert model.calls == calls
