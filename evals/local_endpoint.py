@@ -63,13 +63,19 @@ class LocalEndpoint(ThreadingHTTPServer):
 
 def find_schema_name(request: Mapping[str, Any]) -> str | None:
     """Return the type of the JSON that a request's prompt asks for, or None if it asks for text."""
-    found = re.match(r"Answer with one JSON object .*? of the type (\w+)", request["messages"][0]["content"])
+    found = re.match(r"Answer with one JSON object .*? of the type (\w+)", _read_instructions(request))
     return found[1] if found else None
 
 
 def list_tool_names(request: Mapping[str, Any]) -> list[str]:
     """Return the tools that a request's prompt offers."""
-    return re.findall(r'Call = \{name: "(\w+)"', request["messages"][0]["content"])
+    return re.findall(r'Call = \{name: "(\w+)"', _read_instructions(request))
+
+
+def _read_instructions(request: Mapping[str, Any]) -> str:
+    """Return the text of a request's first message, which is in a list if it is marked for caching."""
+    content = request["messages"][0]["content"]
+    return content if isinstance(content, str) else content[0]["text"]
 
 
 def build_error(status: int, message: str, retry_after_s: int | None = None) -> EndpointResponse:

@@ -44,7 +44,7 @@ class LlmConnection(Value):
     name: str
     base_url: str | None = None
     api_key: str | None = Field(default=None, repr=False)
-    thinking: Thinking = "low"
+    thinking: Thinking | None = None
 
     def apply(self, environment: Settings) -> Settings:
         """Return settings that use this LLM."""

@@ -16,7 +16,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.validity import stands_in
 from actors.rating.conflicts import may_cause_conflict
 from parley.chat import Answer, PageLink, RecordedEntry
-from parley.errors import LlmError, LlmOverBudget, LlmUnavailable, RetrievalError
+from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
@@ -107,6 +107,8 @@ def describe_failure(error: LlmError) -> str:
     """Say that the LLM gave no answer, and what may help."""
     if isinstance(error, LlmOverBudget):
         return f"The LLM is unavailable. {error}"
+    if isinstance(error, LlmTooLarge):
+        return str(error)
     if isinstance(error, LlmUnavailable):
         return "The LLM is unavailable. Please ask again later."
     return "The LLM could not answer this. Please try other words."

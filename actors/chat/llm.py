@@ -30,7 +30,7 @@ from parley.llm.answers import (
     request_repair,
     require_numbers,
 )
-from parley.llm.parser import require_storable
+from parley.llm.parser import THINKING_END, require_storable
 from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
@@ -82,13 +82,15 @@ class LlmAnswerGenerator:
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Stream an answer to `sink` and return it with checked citations, or return the owner's command.
 
-        A prompt that is too large for the model is sent again with half the evidence and conversation.
+        A prompt that is too large for the model is sent again with half the evidence and conversation. That
+        answer is not streamed: a cut prompt shows only after its own answer, which the final one replaces.
         """
         tokens = self._evidence_tokens
         while True:
             try:
                 return await self._answer_within(tokens, request, sink)
             except LlmTooLarge:
+                sink = discard_text
                 tokens //= 2
                 if tokens < _MIN_EVIDENCE_TOKENS:
                     raise
@@ -206,6 +208,9 @@ class _CheckedOutput:
         """Take a piece of output, and pass on the sentences that it completes and any words that are safe to show."""
         self.raw += piece
         require_storable(piece)
+        if THINKING_END.search(self.raw):
+            raise ValueError("answer without your thinking")
+
         self._buffer += piece
         while sentence := _SENTENCE.match(self._buffer):
             self._buffer = self._buffer[sentence.end() :]

@@ -72,7 +72,7 @@ class SuiteRun:
         model = settings.llm
         self._model = model
         self._title = f"{model.name} at {model.account.base_url or model.provider}"
-        self._folder = out / _hash(self._title, settings.model.thinking)
+        self._folder = out / _hash(self._title, settings.model.thinking or "default")
         self._commit = subprocess.run(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, capture_output=True).stdout
         self._console = Console(markup=False, highlight=False, width=None if sys.stdout.isatty() else 120)
         self._spent = PaidUsage()

@@ -1115,7 +1115,8 @@ class LlmIn(Model):
     """`provider:model`, or its name at `base_url`."""
     api_key: str | None = None
     """If omitted, the stored key is kept, unless the provider or address changes."""
-    thinking: Literal["off", "low", "medium", "high"] = "low"
+    thinking: Literal["off", "low", "medium", "high"] | None = None
+    """By default low, or what your own server does"""
 
 
 class LlmOut(Model):
@@ -1127,7 +1128,7 @@ class LlmOut(Model):
     """Only for a stored connection."""
     name: str | None
     has_key: bool
-    thinking: Literal["off", "low", "medium", "high"]
+    thinking: Literal["off", "low", "medium", "high"] | None
     default_models: dict[str, str]
     """A current, inexpensive model of each provider."""
 

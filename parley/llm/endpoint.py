@@ -179,17 +179,18 @@ class LlmEndpoint:
         from parley.llm.provider import Exchange  # `connect` has imported it without blocking the event loop.
 
         def pass_on(piece: str) -> None:
-            """Forward a streamed piece, and restart the timeout."""
+            """Restart the timeout, and forward a streamed piece unless it is empty."""
             assert on_text is not None
             self._limiter.restart_timer(permit)
-            on_text(piece)
+            if piece:
+                on_text(piece)
 
         exchange = Exchange(messages)
         try:
             async with self._limiter.limit_time(permit):
                 await client.send(exchange, pass_on if on_text else None)
         except LlmError as error:
-            if on_text and exchange.text and (error.retryable or error.context.get("is_ambiguous")):
+            if exchange.is_shown and (error.retryable or error.context.get("is_ambiguous")):
                 raise LlmUnavailable("The LLM's answer broke off.", retryable=True) from error
             raise
         finally:

@@ -21,6 +21,9 @@ _MIN_SIMILARITY = 0.85  # "date" for "dates", "judgments" for "judgements"
 _ALL_BOLD = re.compile(r"^\*\*([^*]+)\*\*$")
 _BLANKS = ("", "null", "none", "n/a", "[]", "{}")
 
+THINKING_END = re.compile(r'</think>\n|(?<![ "`])</think>')
+"""Ends thinking that arrives as text, because the server's template opened it in the prompt. A quoted tag does not."""
+
 
 def parse_answer[S: Value](text: str, schema: type[S]) -> S:
     """Return the one answer in a text.

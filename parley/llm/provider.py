@@ -1,10 +1,10 @@
 """Single requests to any provider, through Pydantic AI's direct model API. Importing this takes over a second.
 
-A request holds only what every provider accepts: messages, one output limit, and the level of thinking.
+A request holds little: messages, one output limit, the level of thinking, and a mark for caching the instructions.
 """
 
 import logging
-from collections.abc import Callable, Generator, Mapping, Sequence
+from collections.abc import AsyncIterable, Callable, Generator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
@@ -16,16 +16,20 @@ import httpx2
 from pydantic_ai import direct, exceptions
 from pydantic_ai import messages as parts
 from pydantic_ai.models import Model, infer_model
+from pydantic_ai.models.openai import OpenAIChatModel
 from pydantic_ai.profiles import ModelDeprecation
+from pydantic_ai.profiles.openai import OpenAIModelProfile
 from pydantic_ai.providers import infer_provider_class
 from pydantic_ai.usage import RequestUsage
 
 from parley.cost import PricedCost, report_cost
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.llm.parser import THINKING_END
 from parley.llm.prices import price_request
 from parley.llm.prompts import OMITTED_MESSAGES
-from parley.llm.provider_errors import NO_CREDIT, TOO_LARGE, classify_error, parse_retry_after
+from parley.llm.provider_errors import NO_CREDIT, PROMPT_CUT, TOO_LARGE, classify_error, parse_retry_after
 from parley.llm.queued import estimate_tokens
+from parley.llm.truncation import is_prompt_cut
 from parley.ports import ChatMessage
 from parley.settings import ModelSettings
 from parley.settings.model_choice import ModelChoice
@@ -33,6 +37,14 @@ from parley.settings.model_choice import ModelChoice
 log = logging.getLogger(__name__)
 
 _TIMEOUT = httpx2.Timeout(24 * 3600, connect=10)  # The limiter times the rest.
+_SELF_HOSTED = (None, "ollama", "vllm")  # providers, which may serve any model
+_CACHE_INSTRUCTIONS = {"cache": {"messages": False}}  # The rest never recurs, and writing it to the cache costs extra.
+
+# Finish reasons of compatible servers, which Pydantic AI does not translate. Any other means that the answer broke off.
+_FINISH_REASONS = {
+    **dict.fromkeys(("stop", "stop_sequence", "eos", "eos_token", "end", "end_turn", "complete", "completed"), "stop"),
+    **dict.fromkeys(("length", "model_length", "max_tokens", "model_context_window_exceeded"), "length"),
+}
 
 # OpenAI's SDK announces this shutdown, which Pydantic AI 2.85 lacks. A test compares the two.
 _ENDING_IN_JANUARY = (
@@ -43,6 +55,9 @@ _JANUARY_NOTICE = ModelDeprecation(
     source_url="https://developers.openai.com/api/docs/deprecations", retirement_date=date(2027, 1, 14)
 )
 
+type TextSink = Callable[[str], None]
+"""Takes the pieces of an answer. An empty one says that the model is still at work."""
+
 
 @dataclass
 class Exchange:
@@ -50,12 +65,14 @@ class Exchange:
 
     Attributes:
         text: The answer, without thinking.
+        is_shown: Some of the text has been passed on, so the request cannot be retried.
         is_cut_off: It reached the output limit, or the end of the context window.
     """
 
     messages: Sequence[ChatMessage]
     headers: Mapping[str, str] = field(default_factory=dict)
     text: str = ""
+    is_shown: bool = False
     is_cut_off: bool = False
     usage: RequestUsage = field(default_factory=RequestUsage)
 
@@ -74,39 +91,35 @@ class ProviderClient:
         except (exceptions.UserError, ValueError, TypeError, ImportError) as cause:
             raise LlmUnavailable("The LLM is not set up correctly.") from cause
 
-        thinking = False if settings.thinking == "off" else settings.thinking
-        self._settings: Any = {"max_tokens": settings.max_tokens, "thinking": thinking}
+        thinking = False if settings.thinking == "off" else settings.thinking or "low"
+        self._settings: dict[str, object] = {"max_tokens": settings.max_tokens, "thinking": thinking}
         if choice.provider in ("openai", "openai-responses"):
             self._settings["openai_store"] = False  # By default, the Responses API keeps prompts and answers.
+        if choice.provider:
+            self._settings |= _CACHE_INSTRUCTIONS
+        self._optional_settings = _choose_optional_settings(choice, self._model, settings)
 
-    async def send(self, exchange: Exchange, on_text: Callable[[str], None] | None = None) -> None:
+        # Whether thinking arrives as text. For a self-hosted model, that is unknown until its first answer.
+        is_unknown = choice.provider in _SELF_HOSTED and not self._model.profile.get("openai_supports_reasoning")
+        self._thinks_aloud: bool | None = None if is_unknown else False
+
+    async def send(self, exchange: Exchange, on_text: TextSink | None = None) -> None:
         """Fill in the response and report its cost, however it ends. With `on_text`, it is streamed there.
+
+        If the server accepts the request only without the optional settings, they are left out from then on.
 
         Raises:
             LlmError: The request failed, or the model refused it.
         """
-        _EXCHANGE.set(exchange)
-        prompt = _convert_messages(exchange.messages)
-
-        with _translate_errors(), self._charge(exchange):
-            if on_text is None:
-                response = await direct.model_request(self._model, prompt, model_settings=self._settings)
-            else:
-                async with direct.model_request_stream(self._model, prompt, model_settings=self._settings) as events:
-                    async for event in events:
-                        piece = _get_new_text(event) if exchange.text else _get_new_text(event).lstrip()
-                        if piece:
-                            exchange.text += piece
-                            on_text(piece)
-                    response = events.get()
-            exchange.text = _get_answer(response)
-            exchange.usage = response.usage
-            exchange.is_cut_off = response.finish_reason == "length"
-
-        if response.finish_reason == "content_filter":
-            raise LlmRefusal("The LLM refused to answer.")
-        if response.finish_reason == "error" or response.state == "incomplete":
-            raise LlmError("The LLM's answer broke off.", retryable=True)
+        optional = self._optional_settings
+        try:
+            await self._request(exchange, self._settings | optional, on_text)
+        except LlmRefusal as error:
+            if not optional or not error.context.get("is_ambiguous") or exchange.text:
+                raise
+            await self._request(exchange, self._settings, on_text)
+            self._optional_settings = {}
+            log.warning("the LLM's server refuses a setting, which is now left out", extra={"settings": [*optional]})
 
     def describe_shutdown(self) -> str | None:
         """Return a warning with the date and advice if the model's shutdown is known to be announced, or else None."""
@@ -125,6 +138,61 @@ class ProviderClient:
     async def close(self) -> None:
         """Close the HTTP connections."""
         await self._http.aclose()
+
+    async def _request(self, exchange: Exchange, settings: Any, on_text: TextSink | None) -> None:
+        """Make one request. Raises `LlmError` also if the prompt was cut, or if the answer broke off."""
+        _EXCHANGE.set(exchange)
+        prompt = _convert_messages(exchange.messages)
+
+        with _translate_errors(), self._charge(exchange):
+            if on_text is None:
+                response = await direct.model_request(self._model, prompt, model_settings=settings)
+            else:
+                async with direct.model_request_stream(self._model, prompt, model_settings=settings) as events:
+                    await self._stream_text(events, exchange, on_text)
+                    response = events.get()
+            exchange.text = response.text or ""
+            exchange.usage = response.usage
+
+        reason = _read_finish_reason(response)
+        if reason == "content_filter":
+            raise LlmRefusal("The LLM refused to answer.")
+        if reason == "error" or response.state == "incomplete":
+            raise LlmError("The LLM's answer broke off.", retryable=True)
+        if self._choice.provider in _SELF_HOSTED or self._choice.account.base_url:
+            _require_whole_prompt(exchange)
+
+        exchange.is_cut_off = reason == "length"
+        self._remove_thinking(exchange)
+        if on_text and not exchange.is_shown:
+            on_text(exchange.text)
+
+    async def _stream_text(
+        self, events: AsyncIterable[parts.ModelResponseStreamEvent], exchange: Exchange, on_text: TextSink
+    ) -> None:
+        """Pass on the text as it arrives, except for as long as it may be thinking."""
+        may_be_thinking = self._thinks_aloud is not False
+        async for event in events:
+            piece = _get_new_text(event)
+            exchange.text += piece
+            if may_be_thinking:
+                end = THINKING_END.search(exchange.text)
+                piece = exchange.text[end.end() :] if end else ""
+                may_be_thinking = end is None
+
+            if not exchange.is_shown:
+                piece = piece.lstrip()
+                exchange.is_shown = bool(piece)
+            on_text(piece)
+
+    def _remove_thinking(self, exchange: Exchange) -> None:
+        """Reduce a response's text to its answer, and note for the next stream whether it began with thinking."""
+        *thinking, answer = THINKING_END.split(exchange.text)
+        if exchange.is_cut_off and not thinking:
+            exchange.text = "" if self._thinks_aloud else answer.lstrip()
+        else:
+            exchange.text = answer.lstrip()
+            self._thinks_aloud = bool(thinking)
 
     @contextmanager
     def _charge(self, exchange: Exchange) -> Generator[None]:
@@ -174,16 +242,30 @@ def _build_model(choice: ModelChoice, http: httpx2.AsyncClient) -> Model[Any]:
     provider: Any = infer_provider_class(choice.provider or "openai")(**arguments)
     if hasattr(provider.client, "max_retries"):
         provider.client.max_retries = 0  # Our queue retries, for all processes together.
-    if choice.provider:
-        return infer_model(f"{choice.provider}:{choice.name}", lambda _: provider)
+    model = infer_model(f"{choice.provider or 'openai-chat'}:{choice.name}", lambda _: provider)
+    if not isinstance(model, OpenAIChatModel):
+        return model
 
-    from pydantic_ai.models.openai import OpenAIChatModel
-    from pydantic_ai.profiles.openai import OpenAIModelProfile
+    profile = OpenAIModelProfile(
+        openai_chat_streaming_requires_finish_reason=True, openai_chat_streaming_repeats_usage_totals=True
+    )
+    if choice.provider is None:
+        # Only OpenAI's reasoning models need the limit's newer name, which other servers ignore or refuse.
+        profile["openai_chat_supports_max_completion_tokens"] = model.profile.get("openai_supports_reasoning", False)
+    return type(model)(choice.name, provider=provider, profile=profile)
 
-    # Only OpenAI's reasoning models need the limit's newer name, which other servers ignore or refuse.
-    is_reasoning = provider.model_profile(choice.name).get("openai_supports_reasoning", False)
-    profile = OpenAIModelProfile(openai_chat_supports_max_completion_tokens=is_reasoning)
-    return OpenAIChatModel(choice.name, provider=provider, profile=profile)
+
+def _choose_optional_settings(choice: ModelChoice, model: Model[Any], settings: ModelSettings) -> dict[str, object]:
+    """Return the settings that a compatible server may refuse. Each follows from a choice of the operator.
+
+    They are a level of thinking for a model that Pydantic AI does not know, and caching for one of OpenAI's by name.
+    """
+    optional: dict[str, object] = {}
+    if choice.provider in _SELF_HOSTED and settings.thinking and not model.profile.get("supports_thinking"):
+        optional["openai_reasoning_effort"] = "none" if settings.thinking == "off" else settings.thinking
+    if choice.provider is None and settings.name and model.profile.get("supports_cache"):
+        optional |= _CACHE_INSTRUCTIONS
+    return optional
 
 
 async def _keep_headers(response: httpx2.Response) -> None:
@@ -213,12 +295,21 @@ def _convert_messages(messages: Sequence[ChatMessage]) -> list[parts.ModelMessag
     return converted
 
 
-def _get_answer(response: parts.ModelResponse) -> str:
-    """Return a response's text without the model's thinking.
+def _read_finish_reason(response: parts.ModelResponse) -> str:
+    """Return why a response ended, in Pydantic AI's words."""
+    stated = (response.provider_details or {}).get("finish_reason", "stop")
+    return response.finish_reason or _FINISH_REASONS.get(stated.lower(), "error")
 
-    Pydantic AI takes thinking for text if the chat template has put its opening tag in the prompt.
-    """
-    return (response.text or "").rpartition("</think>\n")[2].lstrip()
+
+def _require_whole_prompt(exchange: Exchange) -> None:
+    """Raise `LlmTooLarge` if a response's usage shows that the server cut the prompt."""
+    tokens_read = exchange.usage.input_tokens
+    if exchange.usage.cache_read_tokens > tokens_read:  # This server counts the cached tokens apart.
+        tokens_read += exchange.usage.cache_read_tokens
+
+    if is_prompt_cut("".join(message.content for message in exchange.messages), tokens_read):
+        log.warning(PROMPT_CUT, extra={"tokens_read": tokens_read})
+        raise LlmTooLarge(PROMPT_CUT)
 
 
 def _get_new_text(event: parts.ModelResponseStreamEvent) -> str:

@@ -11,6 +11,10 @@ from typing import Any
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge
 
 TOO_LARGE = "The request is too large for the LLM's context window or plan."
+PROMPT_CUT = (
+    "The LLM read only a part of the request, because its context window is too small. "
+    "The operator can raise it: for Ollama, with OLLAMA_CONTEXT_LENGTH=32768."
+)
 NO_CREDIT = "The LLM's account has no credit or quota left."
 
 _LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})

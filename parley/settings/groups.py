@@ -87,7 +87,9 @@ class ModelSettings(SettingsGroup):
     base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Its address, if not the provider's own")
     api_key: SecretStr | None = Field(None, description="Its key, if not in the provider's own variable")
     smaller: str | None = Field(None, description="Model that gets the calls for which the first is unavailable")
-    thinking: Thinking = Field("low", description="How much it thinks before it answers: off, low, medium or high")
+    thinking: Thinking | None = Field(
+        None, description="How much it thinks: off, low, medium or high. By default low, or what your own server does"
+    )
     max_tokens: int = Field(8_000, ge=16, description="Most tokens of one answer, including its thinking")
     timeout_s: float = Field(120.0, gt=0, description="Request timeout in seconds")
     retries: int = Field(3, ge=0, le=10, description="Retries after the first attempt, with backoff; also for Gemini")

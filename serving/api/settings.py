@@ -33,7 +33,7 @@ class LlmIn(Schema):
     api_key: Credential | None = Field(
         None, repr=False, description="If omitted, the stored key is kept, unless the provider or address changes."
     )
-    thinking: Thinking = "low"
+    thinking: Thinking | None = Field(default=None, description="By default low, or what your own server does")
 
     @field_validator("base_url")
     @classmethod
@@ -61,7 +61,7 @@ class LlmOut(Schema):
     base_url: str | None = Field(description="Only for a stored connection.")
     name: str | None
     has_key: bool
-    thinking: Thinking
+    thinking: Thinking | None
     default_models: dict[str, str] = Field(description="A current, inexpensive model of each provider.")
 
 

@@ -175,7 +175,7 @@ def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelE
     before = client.http.get("/people/ana-dinner").json()["usage"]
     cost = client.ask("ana-dinner", "What do you like for lunch?", session_id="cost")["cost"]
     after = client.http.get("/people/ana-dinner").json()["usage"]
-    read = sum(len(request.prompt.split()) for request in endpoint.requests[-2:])  # extraction and answer
+    read = sum(len(request.prompt) // 4 for request in endpoint.requests[-2:])  # extraction and answer
     assert (cost["calls"], cost["tokens_read"]) == (2, read)
     assert before["tokens_left"] - after["tokens_left"] == cost["tokens_read"] + cost["tokens_written"]
     assert list(after["days"].values()) == [after["today"]]

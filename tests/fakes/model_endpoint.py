@@ -255,6 +255,6 @@ def _choice(delta: dict[str, Any], finish_reason: str | None) -> dict[str, Any]:
 
 
 def _usage(request: Request, reply: ChatReply) -> dict[str, int]:
-    read = len(request.prompt.split())
+    read = len(request.prompt) // 4
     written = len(reply.text.split())
     return {"prompt_tokens": read, "completion_tokens": written, "total_tokens": read + written}

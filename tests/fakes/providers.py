@@ -65,6 +65,7 @@ class Provider(HttpServer):
             gemini-3.6-flash (vectorize-io/hindsight#3365).
         cached_share: The part of each prompt that is read from the provider's cache.
         stream_end: If set, these events replace the end of a stream.
+        window: Like Ollama, it reads and counts only half as many tokens of a prompt that has more.
     """
 
     errors: ClassVar[Mapping[str, Answer]]
@@ -83,6 +84,7 @@ class Provider(HttpServer):
         self.thinking_tokens = 1232
         self.cached_share = 0.0
         self.stream_end: list[Json] | None = None
+        self.window = 1_000_000
         self.prompts = list[Prompt]()
         self.outputs = list[Output]()
 
@@ -114,6 +116,8 @@ class Provider(HttpServer):
 
     def _generate(self, prompt: Prompt) -> Output:
         read = sum(_count_tokens(message["content"]) for message in prompt.messages)
+        if read > self.window:
+            read = self.window // 2
         cached = int(read * self.cached_share)
         if self.refuses:
             return Output("", "refused", read, cached, written=0, thought=0)
@@ -418,8 +422,31 @@ class Generic(_ChatCompletions):
         turns = roles[1:] if roles[0] == "system" else roles
         if turns != ["user", "assistant"] * (len(turns) // 2) + ["user"]:  # Gemma 3's chat template
             yield "Conversation roles must alternate user/assistant/user/assistant/..."
+        yield from _check_names(
+            body,
+            (
+                "model",
+                "messages",
+                "max_tokens",
+                "max_completion_tokens",
+                "stream",
+                "stream_options",
+                "reasoning_effort",
+            ),
+        )
+        if not all(isinstance(message["content"], str) for message in body["messages"]):
+            yield "content must be a string"
         if body.get("reasoning_effort", "none") != "none" and not prompt.thinks:  # Ollama's server/routes.go
             yield f'"{prompt.model}" does not support thinking'
+
+
+class GenericWithTotals(Generic):
+    """A local server that repeats its usage in every chunk."""
+
+    @override
+    def _stream(self, body: Json, prompt: Prompt, output: Output) -> Iterator[Json]:
+        for chunk in super()._stream(body, prompt, output):
+            yield {**chunk, "usage": self._count(output)}
 
 
 class GenericWithTags(Generic):

@@ -8,6 +8,7 @@ from parley.ports import ChatMessage
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ModelEndpoint
 
+HOSTED_MODEL = "gpt-6-luna"  # Even its first answer is streamed, because it is known not to think aloud.
 MESSAGES = [
     ChatMessage(role="system", content="You are Ana's twin."),
     ChatMessage(role="user", content="Which day?"),
@@ -17,12 +18,14 @@ MESSAGES = [
 
 
 @asynccontextmanager
-async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[ProviderModel]:
+async def connect_model(
+    endpoint: ModelEndpoint, smaller: str | None = None, name: str = "main-model"
+) -> AsyncIterator[ProviderModel]:
     settings = Settings(
         openai_base_url=endpoint.base_url,
         openai_api_key="sk-scripted",
         pause_scale=0,
-        model=ModelSettings(name="main-model", smaller=smaller, retries=1, timeout_s=5),
+        model=ModelSettings(name=name, smaller=smaller, retries=1, timeout_s=5),
     )
     model = ProviderModel.from_settings(settings)
     try:

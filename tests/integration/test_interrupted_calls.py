@@ -16,7 +16,7 @@ from parley.llm.metered import MeteredModel, UsageMeter
 from parley.ports import ChatMessage
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
-from tests.integration.model_client import connect_model
+from tests.integration.model_client import HOSTED_MODEL, connect_model
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
@@ -55,14 +55,14 @@ class BlockingScript:
     ("reply", "cost"),
     [
         (ChatReply(RESPONSE, cut_after=2), [Cost(calls=1, tokens_read=100, tokens_written=4)]),
-        (ChatReply(RESPONSE), [Cost(calls=1, tokens_read=1, tokens_written=3)]),
+        (ChatReply(RESPONSE), [Cost(calls=1, tokens_read=100, tokens_written=3)]),
         (ErrorReply(401), []),
     ],
 )
 async def test_cost_of_broken_complete_and_rejected_streams(reply: ChatReply | ErrorReply, cost: list[Cost]) -> None:
     ledger = FakeLedger()
     with ModelEndpoint([reply]) as endpoint, suppress(LlmError):
-        async with connect_model(endpoint) as model:
+        async with connect_model(endpoint, name=HOSTED_MODEL) as model:
             _ = [piece async for piece in MeteredModel(model, UsageMeter(cast(Any, ledger))).stream(MESSAGES)]
     assert ledger.costs == cost
 
@@ -70,7 +70,7 @@ async def test_cost_of_broken_complete_and_rejected_streams(reply: ChatReply | E
 async def test_abandoned_stream_costs_streamed_tokens() -> None:
     ledger = FakeLedger()
     with ModelEndpoint([ChatReply(RESPONSE, hold=(hold := threading.Event()))]) as endpoint:
-        async with connect_model(endpoint) as model:
+        async with connect_model(endpoint, name=HOSTED_MODEL) as model:
             pieces = cast(AsyncGenerator[str], MeteredModel(model, UsageMeter(cast(Any, ledger))).stream(MESSAGES))
             await anext(pieces)
             await pieces.aclose()

@@ -6,7 +6,7 @@ from parley.errors import LlmError, LlmUnavailable
 from parley.ports import ChatMessage
 from parley.records import Value
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
-from tests.integration.model_client import MESSAGES, connect_model
+from tests.integration.model_client import HOSTED_MODEL, MESSAGES, connect_model
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
@@ -34,7 +34,7 @@ async def test_complete_sends_whole_conversation() -> None:
 
 async def test_stream_yields_pieces_and_requests_usage() -> None:
     with ModelEndpoint(script(ChatReply("Corn and halloumi."))) as endpoint:
-        async with connect_model(endpoint) as model:
+        async with connect_model(endpoint, name=HOSTED_MODEL) as model:
             pieces = [piece async for piece in model.stream(MESSAGES)]
     assert pieces == ["Corn", " and", " halloumi."]
     assert endpoint.requests[0].body["stream_options"] == {"include_usage": True}
@@ -64,13 +64,13 @@ async def test_the_schema_is_only_in_the_prompt_and_roles_alternate() -> None:
 async def test_a_stream_goes_to_the_smaller_model_only_before_its_first_piece() -> None:
     replies = script(ErrorReply(503), ErrorReply(503), ChatReply("Corn."), ChatReply("one two three", cut_after=2))
     with ModelEndpoint(replies) as endpoint:
-        async with connect_model(endpoint, smaller="small-model") as model:
+        async with connect_model(endpoint, smaller="small-model", name=HOSTED_MODEL) as model:
             assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
             with pytest.raises(LlmUnavailable):
                 _ = [piece async for piece in model.stream(MESSAGES)]
-    assert [request.body["model"] for request in endpoint.requests] == ["main-model"] * 2 + [
+    assert [request.body["model"] for request in endpoint.requests] == [HOSTED_MODEL] * 2 + [
         "small-model",
-        "main-model",
+        HOSTED_MODEL,
     ]
 
 
@@ -100,7 +100,7 @@ async def test_exhausted_quota_is_not_retried() -> None:
 async def test_broken_stream_raises_after_partial_output() -> None:
     received: list[str] = []
     with ModelEndpoint(script(ChatReply("one two three four", cut_after=2))) as endpoint:
-        async with connect_model(endpoint) as model:
+        async with connect_model(endpoint, name=HOSTED_MODEL) as model:
             with pytest.raises(LlmError) as caught:
                 async for piece in model.stream(MESSAGES):
                     received += [piece]

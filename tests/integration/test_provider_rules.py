@@ -26,6 +26,7 @@ from tests.fakes.providers import (
     GeminiChat,
     Generic,
     GenericWithTags,
+    GenericWithTotals,
     Json,
     OpenAiChat,
     OpenAiResponses,
@@ -55,6 +56,8 @@ OPENAI = Route(OpenAiResponses, "OPENAI_API_KEY")
 ANTHROPIC = Route(Anthropic, "ANTHROPIC_API_KEY")
 GEMINI = Route(Gemini, "GEMINI_API_KEY")
 TAGGED = Route(GenericWithTags, "qwen3:8b")
+GEMINI_CHAT = Route(GeminiChat, "gemini-3.6-flash")
+LOCAL = Route(Generic, "qwen3:8b")
 HOSTED = [
     OPENAI,
     ANTHROPIC,
@@ -62,20 +65,15 @@ HOSTED = [
     Route(DeepSeek, "deepseek:deepseek-flash"),
     Route(OpenAiChat, "openai-chat:gpt-6-luna"),
 ]
-PROTOCOLS = [*HOSTED, Route(Generic, "qwen3:8b")]
-AT_A_BASE_URL = [
-    Route(OpenAiChat, "gpt-6-luna"),
-    Route(DeepSeek, "deepseek-flash"),
-    Route(GeminiChat, "gemini-3.6-flash"),
-    TAGGED,
-]
+PROTOCOLS = [*HOSTED, LOCAL]
+AT_A_BASE_URL = [Route(OpenAiChat, "gpt-6-luna"), Route(DeepSeek, "deepseek-flash"), GEMINI_CHAT, TAGGED]
 OTHER_MODELS = [
     *(Route(OpenAiResponses, f"openai:{name}") for name in ("gpt-6-astra", "gpt-5.6-luna", "gpt-4.1-mini")),
-    *(Route(OpenAiChat, name) for name in ("gpt-6-astra", "gpt-5.6-luna", "gpt-4.1-mini")),
+    *(Route(OpenAiChat, name) for name in ("gpt-6-astra", "gpt-5.6-luna")),
     *(Route(Anthropic, f"anthropic:claude-{name}") for name in ("haiku-4-5", "sonnet-5-5", "sonnet-5-6")),
     *(Route(Gemini, f"google:gemini-{name}") for name in ("3.6-flash", "3.7-flash")),
     *(Route(DeepSeek, name) for name in ("deepseek:deepseek-v4-pro", "deepseek-v4-pro")),
-    *(Route(Generic, name) for name in ("gemma3:12b", "ollama:gemma3:12b", "ollama:qwen3:8b")),
+    Route(Generic, "ollama:qwen3:8b"),
 ]
 
 type Connect = Callable[..., tuple[Provider, ProviderModel]]
@@ -158,7 +156,9 @@ async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs
     assert "That does not fit" not in str(server.prompts)
 
 
-@pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL + OTHER_MODELS, ids=str)
+@pytest.mark.parametrize(
+    "route", [route for route in PROTOCOLS + AT_A_BASE_URL + OTHER_MODELS if route != GEMINI_CHAT], ids=str
+)
 async def test_every_level_of_thinking_is_accepted_with_an_output_limit(connect: Connect, route: Route) -> None:
     for level in ("off", "low", "medium", "high"):
         server, model = connect(route, thinking=level)
@@ -303,24 +303,130 @@ async def test_a_passing_error_is_retried(connect: Connect, route: Route, cause:
 @pytest.mark.parametrize("route", PROTOCOLS, ids=str)
 async def test_a_stream_that_ends_with_an_error_fails(connect: Connect, route: Route) -> None:
     server, model = connect(route)
+    await model.complete(QUESTION)  # A local model's first answer is not streamed.
     server.stream_end = [server.overload_event]
     with pytest.raises(LlmUnavailable):
         await ask(model, streamed=True)
-    assert len(server.requests) == 1
+    assert len(server.requests) == 2
 
 
-@pytest.mark.parametrize("route", [OPENAI, ANTHROPIC, GEMINI], ids=str)
+@pytest.mark.parametrize("route", [*PROTOCOLS, Route(Generic, "ollama:qwen3:8b")], ids=str)
 async def test_a_stream_without_its_last_event_fails(connect: Connect, route: Route) -> None:
-    """Chat completions are exempt, because some compatible servers never send one."""
     server, model = connect(route)
+    await model.complete(QUESTION)
     server.stream_end = []
     with pytest.raises(LlmUnavailable, match="broke off"):
         await ask(model, streamed=True)
 
 
-async def test_thinking_without_an_opening_tag_is_not_part_of_a_whole_answer(connect: Connect) -> None:
-    _, model = connect(Route(Generic, "qwq"), f'Perhaps {{"ids": [1]}}? No.\n</think>\n\n{REPLY}')
-    assert await model.complete(QUESTION) == REPLY
+def end_stream(reason: str) -> list[Json]:
+    return [{"id": "1", "created": 1, "model": "m", "choices": [{"index": 0, "delta": {}, "finish_reason": reason}]}]
+
+
+@pytest.mark.parametrize("reason", ["error", "abort", "insufficient_system_resource"])
+async def test_an_answer_with_a_strange_end_fails(connect: Connect, reason: str) -> None:
+    server, model = connect(LOCAL)
+    server.stream_end = end_stream(reason)
+    with pytest.raises(LlmUnavailable, match="broke off"):
+        await ask(model, streamed=True)
+
+
+@pytest.mark.parametrize(("reason", "is_marked"), [("model_length", True), ("eos", False)])
+async def test_other_names_for_a_usual_end_are_understood(connect: Connect, reason: str, is_marked: bool) -> None:
+    server, model = connect(LOCAL)
+    server.stream_end = end_stream(reason)
+    assert (await ask(model, streamed=True)).endswith("…") is is_marked
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("end", ["\n</think>\n\n", "</think>"])
+async def test_thinking_without_an_opening_tag_is_not_shown(connect: Connect, end: str, streamed: bool) -> None:
+    _, model = connect(Route(Generic, "qwq"), f'Perhaps {{"ids": [1]}}? No.{end}{REPLY}')
+    assert [await ask(model, streamed) for _ in range(2)] == [REPLY, REPLY]
+
+
+async def test_a_local_model_streams_once_it_is_known_not_to_think_aloud(connect: Connect) -> None:
+    _, model = connect(LOCAL)
+    assert [piece async for piece in model.stream(QUESTION)] == [REPLY]
+    assert len([piece async for piece in model.stream(QUESTION)]) > 1
+
+
+@pytest.mark.parametrize("name", ["qwen3:32b", "ollama:qwen3:32b"])
+@pytest.mark.parametrize(("level", "sent"), [(None, None), ("off", "none"), ("low", "low"), ("high", "high")])
+async def test_a_local_model_gets_a_chosen_level_of_thinking(
+    connect: Connect, name: str, level: str | None, sent: str | None
+) -> None:
+    server, model = connect(Route(Generic, name), **({"thinking": level} if level else {}))
+    await model.complete(QUESTION)
+    assert json.loads(server.requests[0].body).get("reasoning_effort") == sent
+
+
+@plain_and_streamed
+@pytest.mark.parametrize(
+    ("route", "level"),
+    [
+        (Route(Generic, "gemma3:12b"), "high"),
+        (Route(Generic, "ollama:gemma3:12b"), "low"),
+        (Route(Generic, "gpt-6-luna"), "off"),
+        (Route(OpenAiChat, "gpt-4.1-mini"), "medium"),
+        (GEMINI_CHAT, "off"),
+    ],
+    ids=str,
+)
+async def test_thinking_or_caching_is_refused_only_once(
+    connect: Connect, route: Route, level: str, streamed: bool
+) -> None:
+    server, model = connect(route, thinking=level)
+    assert await ask(model, streamed) == REPLY
+    server.failures.clear()
+    assert await ask(model, streamed) == REPLY
+    assert len(server.requests) == 3
+
+
+@pytest.mark.parametrize("name", ["qwen3:8b", "vllm:qwen3"])
+async def test_repeated_totals_count_once(connect: Connect, name: str) -> None:
+    server, model = connect(Route(GenericWithTotals, name))
+    cost = await measure(model, streamed=True)
+    assert cost.tokens_read == server.outputs[0].read
+
+
+async def test_a_cut_prompt_is_too_large_but_a_cached_one_is_not(connect: Connect) -> None:
+    server, model = connect(LOCAL)
+    diary = [ChatMessage(role="user", content="We went for a walk. " * 900)]
+    server.cached_share = 0.7
+    assert await model.complete(diary) == REPLY
+
+    server.window = 4096
+    with pytest.raises(LlmTooLarge, match="OLLAMA_CONTEXT_LENGTH"):
+        await model.complete(diary)
+
+
+@pytest.mark.parametrize(
+    ("route", "mark"),
+    [
+        (ANTHROPIC, "cache_control"),
+        (OPENAI, "prompt_cache_breakpoint"),
+        (Route(OpenAiChat, "gpt-6-luna"), "prompt_cache_breakpoint"),
+    ],
+    ids=str,
+)
+async def test_only_the_instructions_are_marked_for_caching(connect: Connect, route: Route, mark: str) -> None:
+    server, model = connect(route)
+    await model.complete(QUESTION)
+    blocks = list[Json]()
+    json.loads(server.requests[0].body, object_hook=blocks.append)
+    assert [block.get("text") for block in blocks if mark in block] == ["Be brief."]
+
+
+@pytest.mark.parametrize("route", HOSTED, ids=str)
+async def test_cached_tokens_cost_less(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    fresh = await measure(model, streamed=False)
+    server.cached_share = 0.9
+    cached = await measure(model, streamed=False)
+    assert fresh.dollars
+    assert cached.dollars
+    assert cached.dollars < fresh.dollars
 
 
 USER = {"role": "user", "content": "Hello."}

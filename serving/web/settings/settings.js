@@ -125,7 +125,7 @@ function renderForm(llm, onSaved, test) {
       base_url: data.get("base_url") || undefined,
       name: data.get("name"),
       api_key: data.get("api_key") || undefined,
-      thinking: /** @type {Api.LlmIn["thinking"]} */ (data.get("thinking")),
+      thinking: /** @type {Api.LlmIn["thinking"]} */ (data.get("thinking") || null),
     };
     const connect = () => patch("/settings", { body: { llm: body } }).then(onSaved);
     const overall = await test(body);
@@ -157,10 +157,10 @@ function renderForm(llm, onSaved, test) {
       "Thinking",
       select(
         "thinking",
-        ["off", "low", "medium", "high"].map((level) => [level, capitalise(level)]),
-        { chosen: llm.thinking },
+        ["", "off", "low", "medium", "high"].map((level) => [level, capitalise(level || "default")]),
+        { chosen: llm.thinking ?? "" },
       ),
-      "More is slower, and costs more.",
+      "More is slower, and costs more. The default is low, or what your own server does.",
     ),
     submitButton("Test and connect"),
   );

@@ -157,3 +157,9 @@ async def test_the_ability_check_tells_a_capable_model_from_a_weak_one() -> None
 async def test_a_guest_without_any_answer_hears_that_it_was_not_shared(output: str, text: str) -> None:
     request = make_request("What is your cat called?", make_passage("I can bring my gazebo."), asker="ben")
     assert (await LlmAnswerGenerator(ScriptedModel(output)).answer(request, discard_text)).text == text
+
+
+async def test_thinking_that_was_streamed_is_not_part_of_the_answer() -> None:
+    model = ScriptedModel("She greets me.\n</think>\n\nHello. [chat]", "Hello. [chat]")
+    reply = await LlmAnswerGenerator(model).answer(make_request("Hi"), discard_text)
+    assert reply.text == "Hello."
