@@ -107,10 +107,11 @@ class ProfileEditor:
     async def list_questions(self) -> list[Question]:
         """List what the twin asks its person about unread text and, once no import is running, about links."""
         profile = await self._memory.profile()
+        reading = await self._memory.check_reading()
         about_links = ask_about_links(profile)
         if about_links and await self._dependencies.is_importing(self._uid):
             about_links = []
-        return [*ask_about_unread(profile), *about_links]
+        return [*ask_about_unread(profile, reading.unread), *about_links]
 
     async def answer_changes(self, question: str, answer: str) -> None:
         """Settle all links that wait. Raises RequestError (409, 422): see `read_answer`."""
@@ -141,12 +142,13 @@ class ProfileEditor:
         """
         async with self._edit_lock:
             await self._memory.refresh()
-            asked = [source for source in self._fold.profile.unread_sources if up_to is None or source.since <= up_to]
+            reading = await self._memory.check_reading()
+            asked = {source.id for source in reading.unread if up_to is None or source.since <= up_to}
             if not asked:
                 return
 
             transaction = new_transaction()
-            event = LimitsConfirmed(sources=[source.id for source in asked])
+            event = LimitsConfirmed(sources=sorted(asked))
             now = self._dependencies.clock.now()
             new = NewEvent(stream=self._stream, key=f"{event.kind}:{transaction}", occurred_at=now, event=event)
             await self._dependencies.journal.append([new], transaction, fence=self._memory.fence)
@@ -179,11 +181,13 @@ class ProfileEditor:
         """
         dependencies = self._dependencies
         async with self._values_lock:
-            self._fold.is_importing = await dependencies.is_importing(self._uid)
+            is_importing = await dependencies.is_importing(self._uid)
+            imports = await dependencies.check_imports(self._uid)
+            self._fold.is_importing = is_importing or any(source.cause != "unattributed" for source in imports.unread)
             await self._memory.refresh()
             if dependencies.model is None or not (force or self._fold.state.value_summary.is_due(self._fold.profile)):
                 return
-            if self._fold.is_importing and not force:
+            if is_importing and not force:
                 await dependencies.schedule_values(self._uid)
                 return
 

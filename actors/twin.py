@@ -35,6 +35,7 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.options import Candidate, Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
+from parley.profile.unread import Reading
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
 from parley.rooms.question import RoomQuestion
@@ -45,6 +46,7 @@ from parley.rooms.recommendations import (
     RecommendationRequest,
     Suggestions,
 )
+from parley.rooms.topics import may_have_topic
 from parley.schedule import Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
@@ -190,7 +192,8 @@ class Twin:
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank options for the person, and journal the result. A repeated request ID returns the stored one."""
-        importing = await self.memory.has_waiting_text()
+        await self.memory.read_ahead_of_queue()
+        reading = await self.memory.check_reading()
         profile = drop_credential_entries(await self.memory.profile())
         recommendation = await self._adviser.recommend(profile, request)
 
@@ -198,7 +201,7 @@ class Twin:
             stream=self._stream,
             key=recommendation.subject,
             occurred_at=request.asked_at,
-            event=Recommended(recommendation=recommendation.replace(importing=importing)),
+            event=Recommended(recommendation=recommendation.replace(importing=reading.is_running)),
         )
         stored = await self._dependencies.journal.append([new], new_transaction(), fence=self.memory.fence)
         return select_events(stored, Recommended)[0].recommendation
@@ -306,7 +309,8 @@ class Twin:
 
         The explanations, and which entries were used, are journaled. Raises VoteError.
         """
-        importing = await self.memory.has_waiting_text()
+        await self.memory.read_ahead_of_queue()
+        reading = await self.memory.check_reading()
         async with self._enter_room(proposal) as policy:
             ballot, explanations, checked = await self._rate_options(policy, proposal, lines)
             await self._save_explanations(proposal, policy, explanations)
@@ -314,13 +318,14 @@ class Twin:
 
             cited = {objection.evidence_id for objection in ballot.objections}
             quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
-        return ballot.replace(importing=importing, quotes=quotes)
+        return _add_reading(ballot, reading, proposal).replace(quotes=quotes)
 
     async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
+        reading = await self.memory.check_reading()
         async with self._enter_room(proposal) as policy:
             cast = await self._rate_options(policy, proposal)
-        return cast.ballot
+        return _add_reading(cast.ballot, reading, proposal)
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
@@ -358,8 +363,6 @@ class Twin:
         Any ServerError but the LLM's becomes a VoteError, also if it is raised inside the block.
         """
         try:
-            if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
-                self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
             await self.memory.refresh()
             with bind_scope(room=proposal.room):
                 yield await self.editor.load_policy(proposal.project, proposal)
@@ -457,3 +460,12 @@ class Twin:
             event=Disclosed(record=record),
         )
         await self._dependencies.journal.append_batched(new, self.memory.fence)
+
+
+def _add_reading(ballot: Ballot, reading: Reading, proposal: RoomQuestion) -> Ballot:
+    """Return a ballot that also tells of the text in its twin's queue. Its ratings and vetoes stay as they are."""
+    return ballot.replace(
+        importing=reading.is_running,
+        is_import_long=reading.is_long and not reading.is_awaited,
+        has_unread=ballot.has_unread or (bool(reading.unread) and may_have_topic(proposal)),
+    )

@@ -24,7 +24,7 @@ from actors.recording import Recorder
 from actors.relevance import WRITE_SEARCHES
 from actors.selection import EntrySelector
 from graph.ontology import twin
-from parley.errors import LlmError, RetrievalError, SyncError, is_outage
+from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided, ExtractionFinished
 from parley.identity import new_transaction, person_group, twin_address
@@ -34,6 +34,8 @@ from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
+from parley.profile.scope import Scope
+from parley.profile.unread import Reading
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
@@ -71,6 +73,7 @@ class TwinMemory:
         self.retrieval = Retrieval(principal, dependencies)
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
+        self._is_over_budget = False  # whether that is why a message was last left to the queue
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
         self._projected_to = 0  # the last journal version in Mem0 and the graph
@@ -157,7 +160,7 @@ class TwinMemory:
         await self.catch_up()
         await self._record_secrets()
         if self._dependencies.model is None:
-            await self._extract_or_queue(self.fold.state.unextracted)
+            await self._extract_or_queue(list(self.fold.state.unextracted))
         elif not self._is_consolidation_scheduled and self._consolidator.is_due():
             await self._dependencies.schedule_consolidation(self.principal.uid)
             self._is_consolidation_scheduled = True
@@ -250,14 +253,39 @@ class TwinMemory:
         since = told.checked_version if withheld <= told.withheld else 0
         return [id for id, source in told.sources[project].items() if source.post and source.version > since]
 
-    async def has_waiting_text(self) -> bool:
-        """Try to extract the waiting messages, and return whether any is left or an import is running.
+    async def check_reading(self) -> Reading:
+        """Return what the twin is still reading, and all sources of unread text that no confirmation of limits covers.
 
-        If so, the profile may still lack a limit.
+        Call it before using the profile, or an import that ends meanwhile is missed. It never waits for an LLM.
         """
-        is_importing = await self._dependencies.is_importing(self.principal.uid)
+        imports = await self._dependencies.check_imports(self.principal.uid)
+        await self.catch_up()
+
+        versions = [self.fold.state.unextracted[id] for id in self._list_waiting_messages()]
+        queued = self.fold.state.unread.select_queued(imports.unread, versions)
+        unread = sorted([*self.fold.profile.unread_sources, *queued], key=lambda source: source.since)
+        awaits_message = bool(self.fold.state.unextracted) and not self._is_over_budget
+        return imports.replace(unread=unread, is_awaited=imports.is_awaited or awaits_message)
+
+    async def has_waiting_text(self) -> bool:
+        """Try to extract the waiting messages, and return whether any text is left for which a room waits."""
         await self.read_ahead_of_queue()
-        return is_importing or bool(self.fold.state.unextracted)
+        return (await self.check_reading()).is_awaited
+
+    async def has_unread_text(self) -> bool:
+        """Return whether the person has yet to answer a question about unread text."""
+        return bool((await self.check_reading()).unread) or self.fold.profile.has_unread
+
+    async def adds_limit(self, ids: Collection[str]) -> bool:
+        """Return whether one of the statements with these IDs was the first to state a hard limit that holds now."""
+        await self.catch_up()
+        first_ids: dict[tuple[str, Scope], str] = {}
+        for id, statement in self.fold.statements.items():
+            if statement.value.is_hard:
+                first_ids.setdefault((statement.value.describe(), statement.scope), id)
+
+        limits = self.fold.profile.limits
+        return any(first_ids.get((limit.value.describe(), limit.scope), limit.id) in ids for limit in limits)
 
     async def read_messages(self, event_ids: Sequence[str]) -> list[str]:
         """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError.
@@ -299,7 +327,7 @@ class TwinMemory:
         This is for work that needs the LLM anyway, and would have to be repeated once the queue has drained.
         """
         await self.catch_up()
-        await self._extract_or_queue(self.fold.state.unextracted)
+        await self._extract_or_queue(list(self.fold.state.unextracted))
         await self._retract_unposted()
 
     async def _extract_or_queue(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
@@ -312,6 +340,7 @@ class TwinMemory:
         except Exception as error:
             if is_outage(error) and not isinstance(error, LlmError):
                 raise
+            self._is_over_budget = isinstance(error, LlmOverBudget)
             log.warning("a message is left to the queue", extra={"error": type(error).__name__})
             await self._dependencies.queue_messages(self.principal.uid, event_ids)
 
@@ -409,11 +438,14 @@ class TwinMemory:
             await self._dependencies.schedule_values(self.principal.uid)
         return self._projected_to
 
-    async def _queue_waiting_messages(self) -> None:
-        """Queue the unread messages for extraction, except chat messages, which are read when they are answered."""
+    def _list_waiting_messages(self) -> list[str]:
+        """List the IDs of the unread messages, except chat messages that will be read when they are answered."""
         unanswered = {str(message.id) for message in self.fold.state.unanswered.values()}
-        waiting = [id for id in self.fold.state.unextracted if id not in unanswered]
-        if waiting:
+        return [id for id in self.fold.state.unextracted if id not in unanswered]
+
+    async def _queue_waiting_messages(self) -> None:
+        """Queue the waiting messages for extraction."""
+        if waiting := self._list_waiting_messages():
             await self._dependencies.queue_messages(self.principal.uid, waiting)
 
     async def _project_pending_events(self) -> None:
@@ -543,7 +575,7 @@ class TwinMemory:
         """
         await self.refresh()
         if self.fold.state.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
-            await self._dependencies.queue_messages(self.principal.uid, self.fold.state.unextracted)
+            await self._dependencies.queue_messages(self.principal.uid, list(self.fold.state.unextracted))
         return self.fold.profile if only is None else self.fold.profile.excerpt(only)
 
     async def compare_files(self, files: Collection[str], new: Collection[str]) -> tuple[Profile, Profile]:

@@ -642,8 +642,9 @@ VALUES (%(person)s, %(sha256)s, %(name)s, %(media_type)s, %(size)s, %(project)s,
 ON CONFLICT (person, sha256) DO UPDATE SET project = coalesce(document.project, excluded.project);
 
 -- name: put_upload
-INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection)
-VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s)
+INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, since_version)
+VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s,
+        coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
 ON CONFLICT DO NOTHING;
 
 -- name: last_accepted
@@ -666,6 +667,38 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
   AND f.state IN ('queued', 'reading') AND f.version IS NULL
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
           u.uploaded_at, f.transaction_id, u.connection;
+
+-- One file for each state in which an upload has unfinished text. `queued` skips through the index from one upload and
+-- state to the next, so a long history costs no more than a note.
+-- name: unfinished_uploads
+WITH RECURSIVE call AS (
+    SELECT * FROM unnest((SELECT %(person)s::text[])) WITH ORDINALITY AS call (person, n)
+), queued AS (
+    SELECT DISTINCT person, '' AS transaction_id, '' AS state, NULL AS sha256 FROM call
+    UNION ALL
+    SELECT next.* FROM queued, LATERAL (
+        SELECT q.person, q.transaction_id, q.state, q.sha256 FROM text_queue q
+        WHERE q.person = queued.person AND q.sha256 IS NOT NULL AND q.state IN ('waiting', 'paused', 'skipped')
+          AND (q.transaction_id, q.state) > (queued.transaction_id, queued.state)
+        ORDER BY q.transaction_id, q.state LIMIT 1) next
+), unfinished AS (
+    SELECT f.upload, f.name, queued.state FROM queued, LATERAL (
+        SELECT f.* FROM upload_file f JOIN upload u ON u.id = f.upload
+        WHERE f.sha256 = queued.sha256 AND u.person = queued.person
+        ORDER BY f.transaction_id <> queued.transaction_id, f.number LIMIT 1) f
+    UNION ALL
+    SELECT upload, name, 'waiting' FROM upload_file WHERE state IN ('queued', 'reading') AND version IS NULL
+    UNION ALL
+    SELECT upload, name, 'unattributed' FROM upload_file WHERE speakers -> 'needs_answer' = 'true'
+    UNION ALL
+    SELECT upload, name, 'held' FROM upload_file WHERE has_held_entries
+)
+SELECT n, u.transaction_id, u.connection, u.since_version, u.queued_chars, u.is_over_allowance, min(name), unfinished.state
+FROM unfinished, LATERAL (SELECT * FROM upload WHERE id = unfinished.upload LIMIT 1) u JOIN call USING (person)
+GROUP BY 1, 2, 3, 4, 5, 6, 8 ORDER BY u.since_version;
+
+-- name: report_allowance
+UPDATE upload SET is_over_allowance = %(is_spent)s WHERE person = %(person)s AND is_over_allowance <> %(is_spent)s;
 
 -- name: count_unread_files
 SELECT count(*) FROM upload_file f JOIN upload u ON u.id = f.upload

@@ -22,7 +22,6 @@ from parley.rooms.question import NIGHT_EVIDENCE
 _MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "limit": "It may conflict with one of your limits.",
-    "import": "Your twin had not read all your files and messages yet.",
     "unrated": "Your twin got no answer from the LLM.",
     "unchecked": "Your twin could not check all of the plan, so please read it.",
     "absent": "Your twin did not answer.",

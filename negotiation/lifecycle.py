@@ -54,7 +54,7 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
     if has_noted_deadline(history):
         return "deadline"
 
-    if result.waiting_for == "llm" or (result.waiting_for == "text" and history.get_config().model):
+    if result.waiting_for:
         return None
     if not history.get_config().wait_for_people:
         return "twins"

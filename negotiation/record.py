@@ -68,7 +68,7 @@ _LLM_FAILURES: dict[LlmFailure, str] = {
 }
 _PENDING: dict[PendingReason, str] = {
     "limit": "It may not be possible for somebody.",
-    "import": "Some files or messages of {people} had not been read at the time of the count.",
+    "import": "Some files or messages had not been read at the time of the count.",
     "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
     "unchecked": "Not all of the plan could be checked for everybody.",
     "absent": "No twin has checked it for {people}.",
@@ -109,7 +109,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         lines.update(writer.write_sections())
     if writer.winner and writer.winner.wording:
         lines["decision"] = writer.winner.wording.splitlines()
-    lines["open_points"] = list(writer.list_open_points())
+    lines["open_points"] = list(writer.list_open_points(sealed))
     lines["notes"] = list(writer.list_notes(sealed))
 
     sections = []
@@ -237,12 +237,19 @@ def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
 
 
 def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
-    """Return a sentence on what an open room waits for."""
+    """Say what an open room waits for, and whether a twin is still reading."""
     awaited = result.waiting_for if result else None
     if awaited == "llm":
         return "Waiting for the LLM, which is unavailable."
     if awaited == "text" and (turnout is None or turnout.is_complete):
         return "Waiting until everybody's files and messages have been read."
+
+    reading = " A twin is still reading its person's files or messages." if result and result.is_reading else ""
+    return _describe_turnout(turnout) + reading
+
+
+def _describe_turnout(turnout: Turnout | None) -> str:
+    """Return a sentence on whose answers an open room lacks."""
     if turnout is None:
         return "The twins are still at work."
 
@@ -305,12 +312,14 @@ class _Writer:
             "positions": self._quote(others),
         }
 
-    def list_open_points(self) -> Iterator[str]:
+    def list_open_points(self, sealed: Result) -> Iterator[str]:
         """Yield what keeps the room from a firm result, and then what to do about it."""
         result = self._result
         unused = ", ".join(map(quote_text, self._config.unused))
         if result.llm_failure:
             yield _LLM_FAILURES[result.llm_failure]
+        if sealed.is_reading and not self._is_open:
+            yield "A twin was still reading its person's files or messages when the room closed."
         for reason, sentence in _PENDING.items():
             if people := [check.person or "somebody" for check in result.pending if check.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)
@@ -320,7 +329,7 @@ class _Writer:
             yield "Twins had to guess, and people's own answers could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
-        yield self._suggest_repair() or ("" if result.winner else self._suggest_next_step())
+        yield self._suggest_repair(sealed) or ("" if result.winner else self._suggest_next_step())
         if self._history.list_late_removals():
             yield "This result counted somebody who has since been removed. The organiser can reopen it to count again."
 
@@ -463,7 +472,7 @@ class _Writer:
             named.update(labels)
         yield from self._cite_context("violated")
 
-    def _suggest_repair(self) -> str:
+    def _suggest_repair(self, sealed: Result) -> str:
         """Say what to do about a count that lacked an answer of the LLM or of a twin."""
         result = self._result
         gaps = {check.kind for check in self._result.pending}
@@ -471,7 +480,7 @@ class _Writer:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if self._is_open:
             return "People can vote themselves." if result.outcome == "incomplete" and gaps else ""
-        if result.llm_failure or gaps & {"import", "absent", "unrated"}:
+        if result.llm_failure or sealed.awaits_text or gaps & {"import", "absent", "unrated"}:
             return "The organiser can reopen the room to count again."
         return ""
 

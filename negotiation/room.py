@@ -243,9 +243,8 @@ class Room:
         return debate.is_postponed and is_closing(self._history)
 
     def _can_resume_pass(self, count: Count) -> bool:
-        """Return whether a pass was postponed, and the count shows that the LLM is back and all text is read."""
-        is_reading = any(ballot.importing for ballot in self._history.current.ballots.values())
-        return self._history.debate.is_postponed and not (is_reading or count.result.waiting_for)
+        """Return whether a pass was postponed, and the count shows that the LLM is back and no text is awaited."""
+        return self._history.debate.is_postponed and not count.result.waiting_for
 
     def _is_superseded(self) -> bool:
         """Return whether a submission other than a vote awaits counting.

@@ -316,7 +316,8 @@ class _Teller:
 
         llm_failure = self._history.find_llm_failure()
         silent = list_silent(whole)
-        is_unheard = any(ballot.gaps and ballot.scored_by == "twin" for ballot in self._ballots.values())
+        ballots = self._ballots.values()
+        is_unheard = any((ballot.gaps or ballot.is_awaited) and ballot.scored_by == "twin" for ballot in ballots)
         is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
 
@@ -327,6 +328,8 @@ class _Teller:
             provisional=bool(winner and (pending or llm_failure == "unavailable")),
             is_best_guess=bool(winner and (guesses or is_blind or rests_on_disputed_veto(whole, winner))),
             pending=pending,
+            is_reading=any(ballot.importing for ballot in ballots),
+            awaits_text=any(ballot.is_awaited for ballot in ballots),
             questions=tuple(questions),
             blind_questions=blind_questions,
             members=members,
@@ -403,7 +406,7 @@ def _withhold_winner(result: Result) -> Result:
         tally=result.tally.replace(tied=()),
         provisional=False,
         is_best_guess=False,
-        pending=[check for check in result.pending if check.kind in ("import", "unrated")],
+        pending=[check for check in result.pending if check.kind == "unrated"],
         members=(),
         not_attending=(),
         missed=(),

@@ -47,6 +47,7 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
         quotes=ballot.quotes if proposal.plan and not proposal.is_secret else (),
         max_tasks=ballot.max_tasks,
         importing=ballot.importing,
+        is_import_long=ballot.is_import_long,
         has_unread=ballot.has_unread,
         llm_failure=ballot.llm_failure,
         booking_version=ballot.booking_version,

@@ -358,7 +358,7 @@ class Visibility:
         """
         checks: set[PublicPendingCheck] = set()
         for pending in result.pending:
-            is_technical = pending.kind in ("import", "absent") and self._may_name(pending.person)
+            is_technical = pending.kind == "absent" and self._may_name(pending.person)
             is_named = is_technical or pending.person == self.reader.person
             checks.add(PublicPendingCheck(kind=pending.kind, person=pending.person if is_named else None))
         return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))

@@ -127,6 +127,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         people=adapters.registry,
         publish=adapters.streams.publish,
         find_decisions=adapters.decisions.find_for_chat,
+        check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
         schedule_consolidation=lambda person: TextQueue(adapters.postgres, person).schedule(),

@@ -153,7 +153,7 @@ class FoldState(BaseModel):
     stated_in: dict[str, list[str]] = Field(default_factory=dict)  # the entries of each transaction
     confidential_transactions: frozenset[str] = frozenset()
     unconfided: dict[str, str] = Field(default_factory=dict)  # those without their `Confided` event yet, by its key
-    unextracted: tuple[str, ...] = ()  # messages, posts and choices that wait for extraction, oldest first
+    unextracted: dict[str, int] = Field(default_factory=dict)  # the versions of unread messages, posts and choices
     set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     hidden_posts: frozenset[str] = frozenset()  # those that a project's owner has hidden
@@ -254,7 +254,7 @@ class ProfileFold:
         state.position = snapshot.position
         state.read_at = snapshot.read_at
         state.unanswered = {key: sent for key, sent in state.unanswered.items() if str(sent.id) in snapshot.unanswered}
-        state.unextracted = tuple(id for id in state.unextracted if id in snapshot.unextracted)
+        state.unextracted = {id: version for id, version in state.unextracted.items() if id in snapshot.unextracted}
         state.set_aside = {id: count for id, count in snapshot.set_aside.items() if id in found}
         state.shared_with = snapshot.shared_with
         state.has_deferred_items = snapshot.has_deferred_items
@@ -343,7 +343,7 @@ class ProfileFold:
 
         unread = [sentence for sentence in self.profile.unread if is_in(sentence.span, files)]
         profile = self._build_profile(lambda id: id in shown)
-        return profile.replace(unread=unread, unread_sources=self.profile.unread_sources, titles=self._titles)
+        return profile.replace(unread=unread, titles=self._titles)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
@@ -515,7 +515,7 @@ class ProfileFold:
             case PostHidden(post=post):
                 self._hide_post(post)
             case WordsPosted(needs_extraction=True):
-                state.unextracted += (event_id,)
+                state.unextracted[event_id] = stored.version
             case MessageSent(role="person"):
                 self._add_message(stored, event)
             case ExtractionFinished(source=source):
@@ -533,7 +533,7 @@ class ProfileFold:
             case CalendarCovered():
                 self._add_calendar(event_id, event, stored.occurred_at)
             case ChoiceMade():
-                self._add_choice(event_id, event)
+                self._add_choice(event_id, event, stored.version)
             case AnswerRated(rating=rating):
                 earlier = (other for other in state.ratings if other.evidence != rating.evidence)
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
@@ -569,13 +569,13 @@ class ProfileFold:
             if isinstance(event, PreferenceStated | AppointmentImported | CalendarCovered):
                 state.projects[event_id] = event.project
 
-    def _add_choice(self, event_id: str, choice: ChoiceMade) -> None:
+    def _add_choice(self, event_id: str, choice: ChoiceMade, version: int) -> None:
         """Store a choice in place of any earlier one on its subject, and mark its reason for extraction."""
         state = self.state
         others = {key: other for key, other in state.decisions.items() if other.subject != choice.decision.subject}
         state.decisions = others | {event_id: choice.decision}
         if choice.own_words:
-            state.unextracted += (event_id,)
+            state.unextracted[event_id] = version
 
     def _add_calendar(self, event_id: str, covered: CalendarCovered, read_at: datetime) -> None:
         """Store the period that a calendar covers. A live calendar replaces or, if disconnected, removes its last."""
@@ -635,7 +635,7 @@ class ProfileFold:
         session = derive_id("session", message.session_id)
 
         if message.needs_extraction:
-            state.unextracted += (event_id,)
+            state.unextracted[event_id] = stored.version
         if state.undo_buffer and state.undo_buffer.next_message is None:
             state.undo_buffer.next_message = event_id
             state.lasting.add(event_id)
@@ -720,7 +720,7 @@ class ProfileFold:
     def _stop_waiting(self, ids: Collection[str]) -> None:
         """Take these messages off the lists of those that await extraction or were set aside."""
         state = self.state
-        state.unextracted = tuple(id for id in state.unextracted if id not in ids)
+        state.unextracted = {id: version for id, version in state.unextracted.items() if id not in ids}
         state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
 
     def _hide_post(self, post: str) -> None:

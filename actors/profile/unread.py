@@ -1,9 +1,10 @@
-"""Track which sources have text that was not understood, until the person confirms their limits.
+"""The one rule for unread text: it leaves a person's limits in doubt until they confirm them, or until it is read.
 
+The journal tells what was not understood and what has failed. The text queue tells what waits or was skipped.
 Only the fact is stored, once for a file and once for all messages, so a long history costs no more than a note.
 """
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from typing import NamedTuple
 
 from pydantic import BaseModel, Field
@@ -14,7 +15,7 @@ from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnrea
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
-from parley.profile.unread import Unread, UnreadSource
+from parley.profile.unread import Unread, UnreadCause, UnreadSource
 
 
 class _UnreadText(NamedTuple):
@@ -24,6 +25,7 @@ class _UnreadText(NamedTuple):
     source: str = TOLD
     file: str = ""
     name: str | None = None
+    is_uploaded: bool = False  # and not fetched by a connection
 
 
 class UnreadState(BaseModel):
@@ -54,7 +56,8 @@ class UnreadState(BaseModel):
                 self.offline[event_id] = _UnreadText(stored.version)
             case PreferenceStated(statement=Statement(value=Unread(is_restated=False), file=str(file))):
                 source = identify_source(stored.transaction_id, event.connection)
-                self.failed[event_id] = _UnreadText(stored.version, source, file, event.statement.source_file)
+                name = event.statement.source_file
+                self.failed[event_id] = _UnreadText(stored.version, source, file, name, not event.connection)
             case PreferenceStated(statement=Statement(value=Unread(is_restated=False))):
                 self.failed[event_id] = _UnreadText(stored.version)
             case LimitsConfirmed():
@@ -64,7 +67,8 @@ class UnreadState(BaseModel):
         """Return the source of each unread text that no confirmation covers, by the text's journal ID, oldest first.
 
         Offline, a confirmation also covers what its sources bring later, and the other versions of their files. A
-        person with an LLM expects their text to be read, so a later failure asks them again.
+        person with an LLM expects their text to be read, so a later failure in a message or a connection asks them
+        again. An upload brings nothing later, so one answer covers all of it.
 
         Args:
             statements: The IDs of the statements that still stand.
@@ -76,16 +80,30 @@ class UnreadState(BaseModel):
             if confirmed_files.isdisjoint(versions):
                 texts[id] = text
         for id, text in self.failed.items():
-            is_new = text.version > self.confirmed.get(text.source, 0)
+            is_new = not self._is_confirmed(text)
             if is_new and id in statements:
                 texts[id] = text
 
         by_id: dict[str, UnreadSource] = {}
         unconfirmed: dict[str, UnreadSource] = {}
         for id, text in sorted(texts.items(), key=lambda item: item[1].version):
-            source = UnreadSource(id=text.source, file=text.name, since=text.version)
+            cause: UnreadCause = "failed" if id in self.failed else "unclear"
+            source = UnreadSource(id=text.source, file=text.name, since=text.version, cause=cause)
             unconfirmed[id] = by_id.setdefault(text.source, source)
         return unconfirmed
+
+    def _is_confirmed(self, text: _UnreadText) -> bool:
+        """Return whether the person has confirmed their limits since they gave their twin this text."""
+        version = self.confirmed.get(text.source)
+        return version is not None and (text.is_uploaded or text.version <= version)
+
+    def select_queued(self, imports: Iterable[UnreadSource], messages: Iterable[int]) -> list[UnreadSource]:
+        """Return the sources of the unread `imports` and waiting `messages` that no confirmation covers.
+
+        Messages are given by their journal versions.
+        """
+        told = [UnreadSource(id=TOLD, file=None, since=version, cause="waiting") for version in messages]
+        return [source for source in (*imports, *told) if source.since > self.confirmed.get(source.id, 0)]
 
 
 def build_unread_event(message: StoredEvent) -> NewEvent[MessageUnread]:

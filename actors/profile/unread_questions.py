@@ -1,44 +1,50 @@
-"""The questions that a twin asks its person because of text that it did not understand."""
+"""The questions that a twin asks its person because of text that it has not read or understood."""
 
+from collections.abc import Iterator, Sequence
 from textwrap import shorten
 
 from actors.profile.citations import cite_entries, cite_unread
 from parley.profile.entries import Profile
 from parley.profile.lines import describe_entry
-from parley.profile.unread import UnreadSentence
+from parley.profile.unread import UnreadCause, UnreadSentence, UnreadSource
 from parley.rooms.outcomes import Question
 
 CONFIRM = "that is all"
 DISMISS = "dismiss"
 
 _RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
+_CAUSES: dict[UnreadCause, str] = {
+    "waiting": "Your twin has not yet read everything in {}.",
+    "skipped": "Your twin has skipped text in {}, as you chose.",
+    "unattributed": "Your twin does not know which words are yours in {}.",
+    "failed": "Your twin could not read everything in {}.",
+    "unclear": "Your twin did not understand everything in {}.",
+}
 _MAX_NAMED = 3  # passages in one question
 
 
-def ask_about_unread(profile: Profile) -> list[Question]:
-    """List the one question about all unread text, and one for each limit that a file states again."""
-    questions = [_ask_to_confirm_limits(profile)] if profile.unread_sources else []
+def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource]) -> list[Question]:
+    """List the one question about the `sources` with unread text, and one for each limit that a file states again."""
+    questions = [_ask_to_confirm_limits(profile, sources)] if sources else []
     restated = [sentence for sentence in profile.unread if sentence.is_restated]
     return questions + [_ask_about_restated(profile.person, sentence) for sentence in restated]
 
 
-def _ask_to_confirm_limits(profile: Profile) -> Question:
+def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) -> Question:
     """Build the question whether the twin knows all of its person's allergies, diets and access needs.
 
     The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
     """
-    names = list(dict.fromkeys(source.file or "your messages" for source in profile.unread_sources))
-    others = " and elsewhere" if len(names) > 1 else ""
     failed = [sentence for sentence in profile.unread if not sentence.is_restated][:_MAX_NAMED]
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
-    lines = [f"Your twin did not understand everything in {names[0]}{others}."]
+    lines = list(_explain_causes(sources))
     lines += [f"Not read: “{shorten(sentence.quote, 200, placeholder='…')}”" for sentence in failed]
     lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
     lines.append("Is that all? Until you answer, results about food or a place are provisional.")
     return Question(
-        id=f"twin:limits:{profile.unread_sources[-1].since}",
+        id=f"twin:limits:{sources[-1].since}",
         person=profile.person,
         kind="limits",
         title="Your limits",
@@ -46,6 +52,14 @@ def _ask_to_confirm_limits(profile: Profile) -> Question:
         answers=(CONFIRM,),
         evidence=(*cite_entries(limits), *map(cite_unread, failed)),
     )
+
+
+def _explain_causes(sources: Sequence[UnreadSource]) -> Iterator[str]:
+    """Yield a sentence for each reason why text of these sources is unread."""
+    for cause, sentence in _CAUSES.items():
+        names = [source.file or "your messages" for source in sources if source.cause == cause]
+        if names:
+            yield sentence.format(f"{names[0]} and elsewhere" if len(set(names)) > 1 else names[0])
 
 
 def _ask_about_restated(person: str, sentence: UnreadSentence) -> Question:

@@ -13,6 +13,7 @@ from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job, enqueue_entity_job_if_idle
 from memory.journal.file_queries import AnsweredFile, FileAuthors
+from memory.journal.reading import UnfinishedUpload, summarise_reading
 from memory.journal.text_queue import READ_TEXT_TASK, schedule_reading
 from memory.journal.uploads import (
     READ_FILE_TASK,
@@ -34,6 +35,7 @@ from parley.identity import PersonId, derive_id
 from parley.ports import Clock
 from parley.profile.extraction import Caution
 from parley.profile.sources import identify_source
+from parley.profile.unread import Reading
 
 type ExtraWrite = Callable[[Connection], Awaitable[object]]
 """A write that joins another operation's transaction."""
@@ -317,6 +319,15 @@ class DocumentStore:
     async def has_unfinished_import(self, person: str) -> bool:
         """Return whether any of the person's files is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
+
+    async def check_imports(self, person: str) -> Reading:
+        """Return which of a person's uploads have unread text, confirmed or not, and whether rooms wait for any."""
+        rows = await self._postgres.fetch_batched("unfinished_uploads", person=person)
+        return summarise_reading([parse_row(UnfinishedUpload, row) for row in rows])
+
+    async def report_allowance(self, person: str, *, is_spent: bool) -> None:
+        """Record whether a spent allowance holds up a person's uploads."""
+        await self._postgres.execute("report_allowance", person=person, is_spent=is_spent)
 
     async def count_unread_files(self, person: str) -> int:
         """Count the person's files that have yet to be journaled."""

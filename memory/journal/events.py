@@ -54,8 +54,14 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "latest_plan_room", "open_rooms", "rooms_with_request"]
-    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms"]
-    | Literal["current_rooms", "overlapping_rooms", "rooms_with_conflict", "conflicts_among", "settled_rooms"]
+    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms", "unconfirmed_rooms"]
+    | Literal[
+        "current_rooms",
+        "overlapping_rooms",
+        "rooms_with_conflict",
+        "conflicts_among",
+        "settled_rooms",
+    ]
 )
 
 

@@ -42,6 +42,11 @@ SELECT stream FROM seats_of(%(person)s) WHERE is_current AND period IS NOT NULL 
 -- name: current_rooms
 SELECT stream FROM seats_of(%(person)s) WHERE is_current AND over_at > %(now)s ORDER BY opened_at DESC, stream LIMIT %(limit)s;
 
+-- The decisions ahead that were counted while the person had unread text.
+-- name: unconfirmed_rooms
+SELECT stream FROM room
+WHERE status = 'closed' AND summary::jsonb -> 'unconfirmed' ? %(person)s AND over_at > %(now)s ORDER BY opened_at;
+
 -- The decisions ahead whose time overlaps one of some periods.
 -- name: overlapping_rooms
 SELECT stream FROM seats_of(%(person)s)

@@ -263,10 +263,6 @@ class ConsentLog:
         Those are the doubts and violations in the twin's ballot that the vote responds to, but never a booking.
         """
         doubts = {*get_args(PendingReason)}
-        cast = self._bases[id].findings.ballot
-        if cast and not cast.importing:
-            doubts.remove("import")  # Text that waits now may be newer than the vote.
-
         violations: set[str] = set()
         for rating in self._list_ratings(id, target):
             if not (rating.veto and rating.veto.booked):

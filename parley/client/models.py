@@ -2163,6 +2163,8 @@ class RoomProgress(Model):
     """Null if the room does not wait for people."""
     waiting_for: Literal["llm", "text"] | None
     """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
+    is_reading: bool = False
+    """A twin was still reading at the last count. No room waits for a long history."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None

@@ -1,4 +1,4 @@
-"""Text of the person's own that may state a limit, but that was not understood."""
+"""Text of the person's own that may state a limit, but that was not read or not understood."""
 
 from typing import Literal, override
 
@@ -7,6 +7,8 @@ from parley.records import Span, Value
 
 MAX_LISTED_FAILURES = 3
 """If more texts fail together, one line of the person's list stands for them all."""
+
+type UnreadCause = Literal["unclear", "failed", "waiting", "skipped", "unattributed"]
 
 
 class Unread(BaseValue):
@@ -60,13 +62,35 @@ class UnreadSentence(Value):
 
 
 class UnreadSource(Value):
-    """A source with text that was not understood. Its person is asked, once, to confirm their limits.
+    """A source with unread text. Its person is asked, once, to confirm their limits.
 
     Attributes:
-        file: The name of its first such file. None for what they told their twin.
-        since: The journal version of its first such text.
+        file: The name of one such file. None for what they told their twin.
+        since: The journal version with which that text came.
+        cause: It was `unclear` without an LLM, the LLM has `failed` on it, it is `waiting` or paused, it was `skipped`,
+            or its file is `unattributed` until the person says which words are theirs.
     """
 
     id: str
     file: str | None
     since: int
+    cause: UnreadCause = "unclear"
+
+
+class Reading(Value):
+    """How far a twin has come with its person's text.
+
+    Attributes:
+        unread: The sources with text that it has not read, oldest first.
+        is_awaited: It is reading a message or a few files, for which rooms wait.
+        is_long: It is reading a long history, for which they do not.
+    """
+
+    unread: tuple[UnreadSource, ...] = ()
+    is_awaited: bool = False
+    is_long: bool = False
+
+    @property
+    def is_running(self) -> bool:
+        """Whether the twin is still reading anything."""
+        return self.is_awaited or self.is_long

@@ -267,7 +267,8 @@ class Ballot(Value):
         working_hours: Their hours on each day, if the tasks have a period.
         coarse_hours: The same with each limit rounded down, for what the room publishes.
         needs_period: `hours` is only one week's or month's, because they have none.
-        importing: Some of the person's text has yet to be read.
+        importing: The twin is still reading its person's text.
+        is_import_long: All of that text is a long history.
         has_unread: The person has unread text to check, which may state a limit that matters in this room.
         quotes: For a plan, the `group` entries that bear on it, if the twin speaks for its person.
         llm_failure: Why the twin has only checked typed limits.
@@ -292,6 +293,7 @@ class Ballot(Value):
     quotes: tuple[Source, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
+    is_import_long: bool = False
     has_unread: bool = False
     llm_failure: LlmFailure | None = None
     booking_version: int | None = None
@@ -300,10 +302,14 @@ class Ballot(Value):
     limits_digest: str | None = None
 
     @property
+    def is_awaited(self) -> bool:
+        """Whether the room waits for the twin, because it is reading a message or a few files."""
+        return self.importing and not self.is_import_long
+
+    @property
     def gaps(self) -> list[PendingReason]:
-        """Why it may lack some wishes and limits: "import" for text yet to be read, "unrated" if the LLM failed."""
-        gaps: list[PendingReason] = ["import"] if self.importing else []
-        return [*gaps, "unrated"] if self.llm_failure else gaps
+        """Why it may lack some wishes and limits that its twin knows: "unrated" if the LLM failed."""
+        return ["unrated"] if self.llm_failure else []
 
     def index_ratings(self) -> dict[tuple[str, str], Rating]:
         """Return the ratings by issue name and candidate ID."""

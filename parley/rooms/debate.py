@@ -107,7 +107,7 @@ class Opening(Value):
         position: Written from `group` entries alone. None if none bears on the question.
         note: The `mediator` entries that bear on it. Only the mediator and the person read them.
         red_lines: Those of the position, if code wrote it. Otherwise the mediator finds them.
-        importing: Some of the person's text has yet to be read.
+        importing: The twin is still reading a message or a few files.
         llm_failure: Why there is no position.
         is_absent: The twin was asked, and did not answer.
     """

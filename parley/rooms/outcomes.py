@@ -48,7 +48,7 @@ PendingReason = Literal["limit", "import", "absent", "unrated", "unused", "conte
 class PendingCheck(Value):
     """Why a result is provisional.
 
-    `limit`: the winner may violate a hard limit of `person`. `import`: their text is still being read.
+    `limit`: the winner may violate a hard limit of `person`. `import`: as `unread`, in results up to 0.3.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Result.context`.
     `unchecked`: their twin could not judge all of a plan. `unread`: they have yet to confirm their limits.

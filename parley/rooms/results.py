@@ -83,6 +83,8 @@ class Result(Value):
         missed: The same for each of its times, since somebody may miss only one of several meetings.
         awaited: Who has answered, but has yet to rate an option that cannot win without them.
         llm_failure: Why the count lacks an answer of the LLM.
+        is_reading: A twin was still reading its person's text.
+        awaits_text: Some of that is a message or a few files, and not a long history.
         context: The project context that ruled out options, or bears on the winner.
     """
 
@@ -104,6 +106,8 @@ class Result(Value):
     missed: tuple[MissedTime, ...] = ()
     awaited: tuple[PersonId, ...] = ()
     llm_failure: LlmFailure | None = None
+    is_reading: bool = False
+    awaits_text: bool = False
     context: tuple[ContextCheck, ...] = ()
 
     @property
@@ -123,13 +127,13 @@ class Result(Value):
 
     @property
     def waiting_for(self) -> Awaited | None:
-        """What the count lacked: "llm" if that was unavailable, "text" if some is still being read, or None.
+        """What the count lacked: "llm" if that was unavailable, "text" if some will soon be read, or None.
 
-        With an LLM, the room does not close by itself meanwhile.
+        The room does not close by itself meanwhile.
         """
         if self.llm_failure == "unavailable":
             return "llm"
-        return "text" if any(check.kind == "import" for check in self.pending) else None
+        return "text" if self.awaits_text else None
 
 
 class Shortfall(Value):

@@ -149,6 +149,7 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
 
     new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
+    reading = await twin.call(TwinMemory.check_reading)
     entries = _list_file_entries(profile, new)
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(appointment.busy.span for appointment in profile.busy)]
@@ -163,7 +164,7 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
         unread=list(profile.unread),
-        asks_for_limits=any(source.id == upload.source for source in profile.unread_sources),
+        asks_for_limits=any(source.id == upload.source for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],

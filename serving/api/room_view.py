@@ -89,6 +89,9 @@ class RoomProgress(Schema):
     waiting_for: Awaited | None = Field(
         description="It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."
     )
+    is_reading: bool = Field(
+        default=False, description="A twin was still reading at the last count. No room waits for a long history."
+    )
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
@@ -241,6 +244,7 @@ class RoomView:
             progress=RoomProgress(
                 turnout=get_turnout(history),
                 waiting_for=history.waiting_for,
+                is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),

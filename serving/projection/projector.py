@@ -49,6 +49,9 @@ class RoomFollower(Protocol):
     async def follow_queues(self) -> None:
         """Recount the open rooms that were counted while text was waiting which has now been read."""
 
+    async def follow_reading(self, person: str) -> None:
+        """Tell a person's rooms how far their text has been read."""
+
 
 @dataclass(frozen=True)
 class ProjectorDependencies:
@@ -283,4 +286,6 @@ class Projector:
         for file in files:
             stream = twin_address(file.person)
             if await self._deps.leases.get_position(stream) >= file.version:
+                if self._deps.recounts:
+                    await self._deps.recounts.follow_reading(file.person)
                 await self._deps.documents.mark_ingested(file)

@@ -44,14 +44,16 @@ from parley.events.twin import (
     ValueRejected,
     ValueStated,
 )
-from parley.identity import is_pseudonym, new_transaction, parse_owner, room_address
+from parley.identity import derive_id, is_pseudonym, new_transaction, parse_owner, room_address
 from parley.journal import StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, limit_llm_time
 from parley.ports import Clock
 from parley.profile.agenda import Span
+from parley.profile.unread import Reading
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
+from parley.rooms.topics import may_have_topic
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.auth.payers import build_room_cause
 from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_config, read_listed_room
@@ -232,9 +234,13 @@ class RecountScheduler:
                 await self._reopen_if_confirmed(stream)
             return
 
+        person = parse_owner(stream)
+        if all(map(_comes_from_reading, relevant)) and await self._can_wait(person, learned):
+            await self.follow_reading(person)
+            return
+
         origins = {_find_origin(event) for event in relevant}
         informed = origins.pop() if len(origins) == 1 else None
-        person = parse_owner(stream)
         with bind_cause(Cause(person, Priority.ROOM)):
             for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
                 if room != informed:
@@ -247,15 +253,51 @@ class RecountScheduler:
                 if listed.summary.provisional:
                     await self._reopen_if_confirmed(listed.stream)
 
+    async def _can_wait(self, person: str, learned: Sequence[StoredEvent]) -> bool:
+        """Return whether rooms need not hear of what a twin has read until it has finished a long history.
+
+        Only a new hard limit cannot wait. Otherwise each batch would cost a ballot in each room.
+        """
+        twin = self.twin(person)
+        reading = await twin.call(TwinMemory.check_reading)
+        return reading.is_long and not await twin.call(TwinMemory.adds_limit, {str(stored.id) for stored in learned})
+
+    async def follow_reading(self, person: str) -> None:
+        """Tell a person's rooms that their twin has begun a long history, or that unread text has come or gone.
+
+        The text queue changes without an event. Once all is read, a decision that it left provisional is counted again,
+        unless it conflicts with what was read: then the person gets a notice, and the next step is theirs.
+        """
+        twin = self.twin(person)
+        reading = await twin.call(TwinMemory.check_reading)
+        has_unread = await twin.call(TwinMemory.has_unread_text)
+        for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
+            history = await self._load_room(room)
+            ballot = history.current.ballots.get(person)
+            if ballot is None or ballot.importing:  # `follow_imports` watches it.
+                continue
+            is_in_doubt = has_unread and may_have_topic(history.build_proposal(history.current))
+            if reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited):
+                await self._request_recount(history, person, derive_id("reading", person, history.current.number).hex)
+
+        if reading.is_long:
+            return
+        with bind_cause(Cause(person, Priority.ROOM)):
+            await self.conflicts.follow_twin(person, (), None)
+        if has_unread:
+            return
+        for room in await self.journal.find_rooms("unconfirmed_rooms", person=person, now=self.clock.now()):
+            if person not in await self.conflicts.store.list_notified(room):
+                await self._reopen_if_confirmed(room)
+
     async def _reopen_if_confirmed(self, room: str) -> None:
-        """Have a closed room count again if somebody whose unread text made it provisional has answered since.
+        """Have a closed room count again if the unread text that made it provisional is answered for, or read.
 
         The reopening names nobody, because members do not learn whose doubt it was.
         """
         history = await self._load_room(room)
         for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
-            profile = await self.twin(person).call(TwinMemory.profile, ())
-            if not profile.has_unread:
+            if not await self.twin(person).call(TwinMemory.has_unread_text):
                 key = f"confirmed:{history.current.number}"
                 events = build_submission_events(history, Reopened(), key, self.clock)
                 with suppress(ClosingConflict):  # that closing comes here too
@@ -277,15 +319,17 @@ class RecountScheduler:
                 raise
             log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
 
-    async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
-        """Recount the open rooms that were counted while text was waiting which has now been read. Safe to repeat.
+    async def follow_imports(self, check_reading: Callable[[str], Awaitable[Reading]]) -> None:
+        """Recount the open rooms in which a twin was reading text that it no longer reads. Safe to repeat.
 
         Args:
-            is_importing: Takes a person's ID and returns whether any of their text still waits.
+            check_reading: Takes a person's ID and returns what their twin is reading, without waking it.
         """
         for cast in await self.journal.list_ballots_awaiting_import():
             person = cast.event.ballot.person
-            if not await is_importing(person):
+            reading = await check_reading(person)
+            goes_on = reading.is_awaited if cast.event.ballot.is_awaited else reading.is_long
+            if not goes_on:
                 await self._request_recount(await self._load_room(cast.stream), person, cast.id.hex)
 
     async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
@@ -316,6 +360,13 @@ class RecountScheduler:
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
+
+
+def _comes_from_reading(event: Event) -> bool:
+    """Return whether an event is one of those that an LLM brings as it reads files and consolidates their entries."""
+    if isinstance(event, PreferenceStated):
+        return event.is_held or (event.statement.is_unread and event.statement.file is not None)
+    return isinstance(event, EntriesLinked)
 
 
 def _closes_unconfirmed(event: Event) -> bool:

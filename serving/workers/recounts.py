@@ -1,13 +1,15 @@
 """Checks rooms for recounts and conflicts: in a job if that may ask the LLM, for which the projector never waits."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from actors.directory import Directory
 from memory.jobs import NewJob
 from memory.journal.text_queue import TextQueue
 from memory.notifications.conflicts import ConflictStore
-from parley.identity import parse_owner
+from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent
+from parley.profile.unread import Reading
 from serving.composition import Adapters
 from serving.projection.recounts import ConflictNotifier, RecountScheduler
 
@@ -46,16 +48,31 @@ class RoomChecks:
         job = NewJob(task=RECOUNT_TASK, args={"person": person, "streams": streams}, lock=f"conflicts/{person}")
         await self._adapters.postgres.enqueue([job])
 
-    async def run_job(self, stream: str, first: int, last: int) -> None:
-        """Check rooms for recounts and conflicts after a stream's events with the versions `first` to `last`."""
-        events = await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
-        await self._recounts.handle_events(events)
+    async def run_job(self, args: Mapping[str, Any]) -> None:
+        """Run a job that `follow_events`, `_check_later` or `follow_reading` has queued with these arguments."""
+        match args:
+            case {"stream": stream, "first": first, "last": last}:
+                events = await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
+                await self._recounts.handle_events(events)
+            case {"person": person, "streams": streams}:
+                await self.conflicts.check(streams, [person])
+            case _:
+                await self._recounts.follow_reading(args["person"])
 
     async def follow_queues(self) -> None:
         """Recount the open rooms that were counted while text was waiting which has now been read."""
-        await self._recounts.follow_imports(self._has_waiting_text)
+        await self._recounts.follow_imports(self._check_reading)
 
-    async def _has_waiting_text(self, person: str) -> bool:
-        """Return whether any of a person's files or messages has yet to be read."""
-        is_importing = await self._adapters.documents.has_unfinished_import(person)
-        return is_importing or await TextQueue(self._adapters.postgres, person).has_waiting()
+    async def _check_reading(self, person: str) -> Reading:
+        """Return what a person's twin is reading, of their files and their queued messages."""
+        imports = await self._adapters.documents.check_imports(person)
+        messages = await TextQueue(self._adapters.postgres, person).list_messages()
+        return imports.replace(is_awaited=imports.is_awaited or bool(messages))
+
+    async def follow_reading(self, person: str) -> None:
+        """Queue a job that tells a person's rooms how far the LLM has read their text. Offline, events tell them."""
+        await self._adapters.llm.refresh()
+        if self._adapters.model:
+            lock = f"{RECOUNT_TASK}/{twin_address(person)}"
+            job = NewJob(task=RECOUNT_TASK, args={"person": person}, lock=lock, dedupe_key=lock, priority=1)
+            await self._adapters.postgres.enqueue([job])

@@ -100,12 +100,13 @@ class Dispatcher:
         if task == READ_FILE_TASK:
             return await self._pool.run(_import_file, FileKey.model_validate(args), model is not None)
         if task == READ_TEXT_TASK:
-            return JobOutcome(has_next_step=await self._read_text(args["person"], model))
+            has_next_step = await self._read_text(args["person"], model)
+            if not has_next_step:
+                await RoomChecks(self._adapters, self._twins).follow_reading(args["person"])
+            return JobOutcome(has_next_step=has_next_step)
 
-        if task == RECOUNT_TASK and "streams" in args:
-            return await RoomChecks(self._adapters, self._twins).conflicts.check(args["streams"], [args["person"]])
         if task == RECOUNT_TASK:
-            return await RoomChecks(self._adapters, self._twins).run_job(args["stream"], args["first"], args["last"])
+            return await RoomChecks(self._adapters, self._twins).run_job(args)
         if task == EXTRACT_ENTITIES_TASK:
             with bind_cause(Cause(args.get("person"), is_import=True)):
                 return await self._find_names(args.get("person"), model)
@@ -132,19 +133,27 @@ class Dispatcher:
         if model is None:
             return await reader.read_messages(twin) or await self._pool.run(_read_files_offline, person)
 
-        async def read_files() -> bool:
-            """Take a step of the person's imports, from their allowance."""
-            with bind_cause(Cause(person, is_import=True)):
-                return await reader.read_files(twin)
-
         try:
             if await reader.read_messages(twin):
                 return True
         except LlmOverBudget:  # The messages wait for tomorrow's budget, which the files do not need.
-            if await read_files():
+            if await self._read_files(person, reader):
                 return True
             raise
-        return await read_files()
+        return await self._read_files(person, reader)
+
+    async def _read_files(self, person: str, reader: QueueReader) -> bool:
+        """Take a step of a person's imports from their allowance. Record whether that is spent: then no room waits."""
+        documents = self._adapters.documents
+        try:
+            with bind_cause(Cause(person, is_import=True)):
+                has_next_step = await reader.read_files(self._twins.twin(person))
+        except LlmOverBudget:
+            await documents.report_allowance(person, is_spent=True)
+            raise
+
+        await documents.report_allowance(person, is_spent=False)
+        return has_next_step
 
     async def _find_names(self, person: str | None, model: ChatModel | None) -> JobOutcome:
         """Find the named entities in the next batch of a person's texts. Without a person, queue that for everybody."""

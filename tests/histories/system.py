@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from datetime import timedelta
 from itertools import count
 from typing import Any
@@ -23,6 +24,7 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import make_option
 from parley.profile.calendars import Slot
 from parley.profile.entries import Statement
+from parley.profile.unread import Reading
 from parley.profile.values import ProfileValue
 from parley.records import Fence
 from parley.rooms.ballots import Ballot, Rating
@@ -131,6 +133,11 @@ async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
     return DraftRecord(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
 
 
+async def _check_imports(person: str) -> Reading:
+    """Have every other twin read a long history whose person has confirmed their limits. That must change no rule."""
+    return Reading(is_long=person in PEOPLE[::2])
+
+
 class System:
     """The room and the twins of everybody who may join it.
 
@@ -141,6 +148,7 @@ class System:
 
     def __init__(self) -> None:
         self._world = TwinWorld({uid: uid.upper() for uid in PEOPLE})
+        self._world.dependencies = replace(self._world.dependencies, check_imports=_check_imports)
         self.clock = self._world.clock
         self.inbox = _Inbox()
         self.twins: dict[str, Any] = {uid: _Handle(self._world, uid) for uid in PEOPLE}

@@ -20,11 +20,11 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
         recounts = RecountScheduler(adapters.journal, adapters.clock, cast(Any, None), cast(Any, None))
 
         async def run_round() -> tuple[int, bool]:
-            await recounts.follow_imports(documents.has_unfinished_import)
+            await recounts.follow_imports(documents.check_imports)
             ana = ScriptedTwin("ana", importing=await documents.has_unfinished_import("ana"))
             room_journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
             result = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5, "b": 1})}, room_journal).run()
-            return room_journal.history.current.number, result.provisional
+            return room_journal.history.current.number, result.waiting_for == "text"
 
         upload = await documents.create_upload(NewUpload("ana", None, [NewFile("n.md", "text/plain", b"Hello")], "t"))
         results = [await run_round(), await run_round()]

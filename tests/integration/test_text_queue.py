@@ -87,6 +87,7 @@ class Writer(Owner):
         dependencies = {
             "model": model,
             "extractor": build_extractor(model),
+            "check_imports": self.harness.adapters.documents.check_imports,
             "is_importing": self.harness.adapters.documents.has_unfinished_import,
             "queue_messages": lambda _, ids: self.queue.add_messages(ids),
         }

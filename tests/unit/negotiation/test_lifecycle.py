@@ -240,10 +240,12 @@ async def test_failed_count_of_a_reopened_room_keeps_the_decision() -> None:
 
 
 @pytest.mark.parametrize("confirms", [False, True])
-@pytest.mark.parametrize("gap", [{"importing": True}, {"fails_in": frozenset({"ballot"})}])
-async def test_a_result_that_a_twin_could_not_check_can_become_firm(gap: dict[str, Any], confirms: bool) -> None:
+async def test_a_result_that_a_twin_could_not_check_can_become_firm(confirms: bool) -> None:
     room = Rehearsal()
-    room.twins |= {"ben": ScriptedTwin("ben", {"early": 5}), "cleo": ScriptedTwin("cleo", **gap)}
+    room.twins |= {
+        "ben": ScriptedTwin("ben", {"early": 5}),
+        "cleo": ScriptedTwin("cleo", fails_in=frozenset({"ballot"})),
+    }
     history = await room.count(CloseRequested())
     assert (history.status, history.decision.result.provisional) == ("closed", True)
     if confirms:

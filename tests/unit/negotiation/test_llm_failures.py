@@ -24,6 +24,7 @@ from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import select
 from parley.llm.cause import get_llm_time, limit_llm_time
 from parley.ports import ChatMessage
+from parley.profile.unread import Reading, UnreadSource
 from parley.rooms.config import RoomConfig
 from parley.rooms.recommendations import RecommendationRequest
 from parley.rooms.results import Result
@@ -176,7 +177,8 @@ async def test_the_organiser_does_not_wait_for_a_call(
 
 async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
-        patch.setattr(scene.twins["cara"].memory, "has_waiting_text", lambda: asyncio.sleep(0, True))
+        reading = Reading(unread=[UnreadSource(id="upload", file="a.md", since=1, cause="waiting")], is_awaited=True)
+        patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
     assert state.record.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
@@ -244,11 +246,3 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     [question] = await scene.twins["ana"].editor.list_questions()
     assert "Prawns harm me." in question.text
     assert "Fridays" not in question.text
-
-
-async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
-    group = await Group.create(ana="I love pizza.", ben="I love pizza.")
-    group.world.dependencies = replace(group.world.dependencies, is_importing=lambda _: asyncio.sleep(0, True))
-    group.twins["ana"] = await group.world.twin("ana")
-    state = await group.read(await group.decide("pizza", "sushi"), "ana")
-    assert (state.status, [pending.kind for pending in state.result.pending]) == ("closed", ["import"])

@@ -59,7 +59,6 @@ async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> N
 @pytest.mark.parametrize(
     ("ana", "kind"),
     [
-        (ScriptedTwin("ana", importing=True), "import"),
         (ScriptedTwin("ana", fails_in=frozenset({"position", "ballot"})), "absent"),
         (ScriptedTwin("ana", fails_in=frozenset({"ballot"})), "absent"),
     ],
@@ -72,13 +71,11 @@ async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: ScriptedT
     assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
 
-@pytest.mark.parametrize(("was_waiting", "provisional"), [(False, True), (True, False)])
-async def test_a_vote_does_not_cover_text_that_came_after_it(was_waiting: bool, provisional: bool) -> None:
+async def test_a_vote_does_not_end_the_wait_for_a_message() -> None:
     harness = make_harness()
-    await harness.room(ScriptedTwin("ana", importing=was_waiting), *FANS).run()
+    await harness.room(ScriptedTwin("ana", importing=True), *FANS).run()
     await harness.submit(harness.paper.parse_vote("ana", None, {"a": 5}))
-    await harness.submit(ProfileChanged(person="ana"))
-    assert summarise(await harness.room(ScriptedTwin("ana", importing=True), *FANS).run()) == ("a", provisional)
+    assert (await harness.room(ScriptedTwin("ana", importing=True), *FANS).run()).waiting_for == "text"
 
 
 async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None:

@@ -1,18 +1,22 @@
 """Text that was not understood: the one question that it brings, and what rooms make of it."""
 
 from hashlib import sha256
+from unittest.mock import AsyncMock
 
 import pytest
 
 from actors.chat.confirmation import NOTHING_READ, REST_NOT_RECORDED
 from actors.profile.fold import ProfileFold
 from parley.cost import Cost
+from parley.errors import LlmOverBudget, LlmUnavailable
 from parley.events.imports import DocumentImported, FilesLinked
-from parley.events.twin import ExtractionFinished, PreferenceStated, TwinEvent, WordsPosted
+from parley.events.twin import ExtractionFinished, LimitsConfirmed, PreferenceStated, TwinEvent, WordsPosted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.profile.entries import Statement
+from parley.profile.sources import identify_source
 from parley.profile.unread import Unread
+from parley.records import Span
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed
 from tests.unit.actors.chat.support import send
@@ -195,3 +199,31 @@ async def test_only_its_author_is_reminded_of_it(group: Group) -> None:
     await import_unread(group, "notes.md")
     assert "a limit may be missing" in (await send(group.world, "what can't I eat?")).text
     assert "a limit may be missing" not in await group.world.ask("ana", "what can't you eat?", "m1", "ben")
+
+
+@pytest.mark.parametrize(("connection", "kinds"), [(None, []), ("website/blog", ["limits"])])
+async def test_an_answer_covers_what_later_fails_in_an_upload(
+    group: Group, connection: str | None, kinds: list[str]
+) -> None:
+    now = group.world.clock.now()
+    await append(group, LimitsConfirmed(sources=[identify_source("import", connection)]))
+
+    value = Unread(fingerprint="f", failed="one")
+    span = Span(document="a" * 64, start=0, end=len(SENTENCE))
+    statement = Statement(value=value, quote=SENTENCE, span=span, origin="llm", stated_at=now, valid_from=now)
+    event = PreferenceStated(statement=statement, connection=connection)
+    await group.world.journal.append([NewEvent(stream="twin/ana", key="f", occurred_at=now, event=event)], "import")
+    assert await list_kinds(group) == kinds
+
+
+@pytest.mark.parametrize(("error", "status"), [(LlmUnavailable, "open"), (LlmOverBudget, "closed")])
+async def test_a_room_waits_for_a_post_unless_the_budget_is_spent(
+    group: Group, monkeypatch: pytest.MonkeyPatch, error: type[LlmUnavailable], status: str
+) -> None:
+    monkeypatch.setattr("actors.recording.Recorder.record", AsyncMock(side_effect=error("Not now.")))
+    await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
+
+    room = await group.read(await group.decide("Pizza", "Salad"), "ben")
+    assert room.status == status
+    assert room.result.provisional
+    assert await list_kinds(group) == ["limits"]
