@@ -13,12 +13,17 @@ from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
 from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
-from ingestion.parsers.assistants import AssistantJsonParser, GeminiPageParser, read_team, split_conversations
+from ingestion.parsers.assistants import (
+    AssistantJsonParser,
+    ClaudeMemoryParser,
+    GeminiPageParser,
+    read_team,
+    split_conversations,
+)
 from ingestion.parsers.base import ArchiveParser, Parser, RejectedInputError, UnpackedFile
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
-from ingestion.parsers.documents.text import TextParser
 from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.mailboxes import split_mailbox
 from ingestion.parsers.mail.messages import EmailParser
@@ -40,7 +45,10 @@ _DATA_FOLDERS = ("data", "messages")  # X and Discord put a README next to these
 _DATA_SUFFIXES = (".json", ".js", ".csv", ".xml")
 _UNKNOWN = "unsupported file type"
 
-_PROSE_PARSERS = (TextParser, WebPageParser, PdfParser)
+_ASSISTANT_PARSERS = (AssistantJsonParser, ClaudeMemoryParser, GeminiPageParser)
+_ACCOUNT_FILES = ("chat.html", "user.json", "users.json")  # ChatGPT and Claude put these beside the conversations.
+_EXPORT_FOLDERS = frozenset({"Takeout", "export_data"})  # Google's and Grok's.
+
 _SINGLE_FILE_PARSERS = (WhatsAppParser, PdfParser, IcsParser)
 """Parsers that would claim a whole zip because of one member."""
 
@@ -181,7 +189,7 @@ class Unpacker:
             if parser is not None:
                 members.append(_Member(name, parser))
 
-        members = list(self._skip_assistant_files(members))
+        members = list(self._skip_assistant_files(members, names))
         chats = [member for member in members if _is_chat(member.parser)]
         chats = [chat for chat in chats if not self._skip_duplicate_chat(chat, members)]
         others = [member for member in members if not _is_chat(member.parser)]
@@ -213,15 +221,14 @@ class Unpacker:
         self._skipped[_UNKNOWN] = [name for name in self._skipped[_UNKNOWN] if name != users]
         return read_team(archive.read(users, self._limit))
 
-    def _skip_assistant_files(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Yield the members, but note those beside an AI assistant's conversations as left out instead.
+    def _skip_assistant_files(self, members: Sequence[_Member], names: Sequence[str]) -> Iterator[_Member]:
+        """Yield the members, but note the other files of an AI assistant's export as left out instead.
 
-        They are its viewer, what it wrote and what it was shown.
+        They are its viewer, what it wrote and what it was shown. A conversation that is saved among notes is no export.
         """
-        exports = {file.name for file in members if isinstance(file.parser, AssistantJsonParser | GeminiPageParser)}
-        folders = {PurePosixPath(name).parent for name in exports}
+        folders = {PurePosixPath(member.name).parent for member in members if _is_assistant_export(member, names)}
         for member in members:
-            if member.name in exports or folders.isdisjoint(PurePosixPath(member.name).parents):
+            if isinstance(member.parser, _ASSISTANT_PARSERS) or folders.isdisjoint(PurePosixPath(member.name).parents):
                 yield member
             else:
                 self._skipped["part of an assistant's export, author unknown"].append(member.name)
@@ -296,16 +303,13 @@ class Unpacker:
             yield UnpackedFile(name, b"", error)
 
     def _skip_generated(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Yield the members, but note an export's READMEs and viewer pages as left out: the user did not write them."""
-        unknown = self._skipped.get(_UNKNOWN, ())
-        data_folders = {str(PurePosixPath(name).parent) for name in unknown if name.lower().endswith(_DATA_SUFFIXES)}
-        export_folders = data_folders | {str(parent) for name in data_folders for parent in PurePosixPath(name).parents}
+        """Yield the members, but note an export's README and viewer pages as left out: the user did not write them."""
+        has_data = any(name.lower().endswith(_DATA_SUFFIXES) for name in self._skipped.get(_UNKNOWN, ()))
         has_index = any(member.name.lower().endswith(_INDEX_PAGES) for member in members)
 
         for member in members:
-            is_in_export = str(PurePosixPath(member.name).parent) in export_folders
-            is_generated = is_in_export and isinstance(member.parser, _PROSE_PARSERS)
-            if is_generated or (has_index and isinstance(member.parser, WebPageParser)):
+            is_readme = has_data and PurePosixPath(member.name).name == "README.txt"
+            if is_readme or (has_index and isinstance(member.parser, WebPageParser)):
                 self._skipped["generated by the exporting program"].append(member.name)
             else:
                 yield member
@@ -350,6 +354,15 @@ def _find_export_root(members: Iterable[str]) -> str:
             break
         shared.append(level[0])
     return "".join(f"{part}/" for part in shared)
+
+
+def _is_assistant_export(member: _Member, names: Sequence[str]) -> bool:
+    """Return whether a member holds an AI assistant's conversations and is part of the export of a whole account."""
+    if not isinstance(member.parser, AssistantJsonParser):
+        return isinstance(member.parser, GeminiPageParser)
+    path = PurePosixPath(member.name)
+    has_account = any(str(path.with_name(name)) in names for name in _ACCOUNT_FILES)
+    return has_account or not _EXPORT_FOLDERS.isdisjoint(path.parts)
 
 
 def _is_chat(parser: Parser) -> bool:

@@ -16,7 +16,7 @@ import ijson
 from dateutil import parser as date_parser
 from lxml import html
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -244,6 +244,30 @@ def html_to_text(markup: str) -> str:
 def _mark_line_ends(markup: str) -> str:
     """Add a newline after each HTML tag that ends a line, so that the break survives once the tags are removed."""
     return _LINE_END.sub("\\g<0>\n", markup)
+
+
+class ClaudeMemoryParser:
+    """Parser for `memories.json` in Claude's export, which is the assistant's account of its user."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file holds the memories of one account. A team's would describe colleagues too."""
+        head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) == ".json" else ""
+        has_memories = '"conversations_memory"' in head or '"project_memories"' in head
+        return has_memories and len(as_records(try_parse_json(data))) == 1
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse the general memory and that of each project as one text, whose heading says what it is."""
+        [account] = as_records(try_parse_json(data))
+        projects = get_record(account, "project_memories")
+        memories = [get_str(account, "conversations_memory"), *(get_str(projects, id) for id in projects)]
+
+        builder = TextBuilder(name, options)
+        builder.add_line("# What my AI assistant remembers about me, its user")
+        for memory in filter(None, memories):
+            builder.add_line(f"\n{clean_text(memory)}")
+        return ParsedDocument(
+            name=name, media_type="application/json", text=builder.text, text_is_upload=False, source="text"
+        )
 
 
 class AssistantJsonParser:

@@ -4,7 +4,13 @@ import logging
 from collections.abc import Generator
 from contextlib import contextmanager
 
-from ingestion.parsers.assistants import AssistantJsonParser, AssistantTextParser, CopilotParser, GeminiPageParser
+from ingestion.parsers.assistants import (
+    AssistantJsonParser,
+    AssistantTextParser,
+    ClaudeMemoryParser,
+    CopilotParser,
+    GeminiPageParser,
+)
 from ingestion.parsers.base import (
     ParsedDocument,
     ParseOptions,
@@ -77,6 +83,7 @@ PARSERS: tuple[Parser, ...] = (
     MessengerJsonParser(),
     SignalParser(),
     SlackParser(),
+    ClaudeMemoryParser(),
     AssistantJsonParser(),
     AssistantTextParser(),
     CopilotParser(),

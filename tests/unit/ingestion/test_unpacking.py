@@ -236,3 +236,11 @@ def test_zip_based_document_is_not_unpacked() -> None:
     [part] = Unpacker("cv.pages", io.BytesIO(make_zip({"word/notes.txt": "I love tea."})), LIMIT).iter_files()
     assert part.error is not None
     assert "'cv.pages' has an unsupported file type" in str(part.error)
+
+
+@pytest.mark.parametrize("data", ['{"zoom": 11}', '{"messages": [{"role": "user", "content": "Which knot?"}]}'])
+@pytest.mark.parametrize("place", ["Maps/view.json", "saved.json"])
+def test_notes_beside_data_or_a_saved_conversation_are_read(place: str, data: str) -> None:
+    notes = {"Health.md": "Sesame closes my throat.", "Maps/README.md": "I love maps."}
+    documents, _ = unpack("vault.zip", notes | {place: data})
+    assert dict(documents).keys() >= notes.keys()

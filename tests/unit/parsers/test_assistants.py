@@ -79,3 +79,21 @@ def test_answers_in_a_saved_conversation_are_not_the_users(text: str) -> None:
     document = parse("chat.md", text)
     assert own_words(document) == OWN
     assert OTHER in document.text
+
+
+MEMORY = {"conversations_memory": "She has a severe sesame allergy.", "project_memories": {"p1": "She repairs boats."}}
+
+
+def unpack_claude_export(*accounts: object) -> dict[str, bytes]:
+    conversations = json.dumps([{"chat_messages": [{"sender": "human", "text": OWN}]}])
+    data = pack({"conversations.json": conversations, "users.json": "[]", "memories.json": json.dumps(accounts)})
+    return {file.name: file.data for file in Unpacker("claude.zip", io.BytesIO(data), 100_000).iter_files()}
+
+
+def test_claudes_memory_of_its_user_is_read() -> None:
+    document = parse("memories.json", unpack_claude_export(MEMORY)["memories.json"])
+    assert document.text.endswith("She has a severe sesame allergy.\n\nShe repairs boats.\n")
+
+
+def test_claudes_memories_of_a_team_are_left_out() -> None:
+    assert list(unpack_claude_export(MEMORY, MEMORY)) == ["conversations.json"]
