@@ -174,8 +174,8 @@ class _Chat:
         """Return an item for each message with words of its author, and the counts of what was skipped, by reason."""
         self._headers = self._drop_dates_in_messages()
         order = _infer_order(self._text, self._headers, self._options)
-        messages = _extend_colon_names(self._text, list(self._iter_lines()))
-        lines = list(_drop_group_notices(self._text, list(messages)))
+        messages = list(self._iter_lines())
+        lines = list(_drop_group_notices(self._text, messages))
 
         items: list[Item] = []
         chars = 0  # The end of the last item, in characters.
@@ -358,27 +358,6 @@ def _parse_author(text: str, start: int, end: int) -> tuple[str, int] | None:
 def _clean_author(name: str) -> str:
     """Remove invisible characters and the "~" that marks a non-contact."""
     return clean_name(name).removeprefix("~").strip()
-
-
-def _extend_colon_names(text: str, lines: list[_Line]) -> Iterator[_Line]:
-    """Restore a name with a colon ("Ana: work") if it starts all of an author's four or more messages."""
-    endings: dict[str, list[str]] = {}
-    for line in lines:
-        head, colon, _ = text[line.start : min(line.end, line.start + 40)].partition(": ")
-        seen = endings.setdefault(line.author, [])
-        seen.append(head if colon and "\n" not in head else "")
-
-    longer: dict[str, str] = {}
-    for author, seen in endings.items():
-        if len(seen) > 3 and seen[0] and len(set(seen)) == 1:
-            longer[author] = seen[0]
-
-    for line in lines:
-        rest = longer.get(line.author)
-        if rest is None:
-            yield line
-        else:
-            yield line._replace(author=clean_name(f"{line.author}:{rest}"), start=line.start + len(rest) + 2)
 
 
 def _drop_group_notices(text: str, lines: list[_Line]) -> Iterator[_Line]:

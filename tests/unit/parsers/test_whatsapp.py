@@ -217,14 +217,9 @@ def test_me_is_user() -> None:
     assert [item.own for item in document.items] == [True, None]
 
 
-def test_author_name_with_colon() -> None:
-    lines = [f"31/12/2023, 21:4{number} - Ana: work: see you {number}\n" for number in range(4)]
-    lines += [
-        f"31/12/2023, 21:5{number} - Ben: note: {number}\n31/12/2023, 21:5{number} - Ben: ok\n" for number in range(4)
-    ]
-    document = parse_chat("chat.txt", "".join(lines))
-    assert list_messages(document)[0] == ("Ana: work", "see you 0")
-    assert list_messages(document)[4] == ("Ben", "note: 0")
+def test_a_label_that_starts_every_message_is_no_part_of_the_name() -> None:
+    lines = [f"31/12/2023, 21:4{number} - Ana: Ana: see you {number}\n" for number in range(4)]
+    assert list_messages(parse_chat("chat.txt", "".join(lines)))[0] == ("Ana", "Ana: see you 0")
 
 
 @pytest.mark.parametrize(
