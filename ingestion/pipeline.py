@@ -140,6 +140,7 @@ def preview_file(
         size=len(data),
         uploaded_at=now,
         answers=answers,
+        has_llm=stores.has_llm,
     )
 
     events = build_document_events(document, upload, stores.wordpieces)

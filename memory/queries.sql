@@ -716,6 +716,24 @@ WHERE upload = %(upload)s AND place = %(place)s;
 -- name: file_speakers
 UPDATE upload_file SET speakers = %(speakers)s::jsonb WHERE upload = %(upload)s AND place = %(place)s;
 
+-- An answer about another file may settle the question, so the file is checked against those.
+-- name: ask_about_speakers
+UPDATE upload_file f SET speakers = %(speakers)s::jsonb, speakers_to_check = %(speakers)s::jsonb
+FROM upload u WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = %(sha256)s;
+
+-- Free text of which nothing was read, because its layout suggested other authors to the offline rules.
+-- name: unjudged_files
+SELECT f.sha256, (SELECT coalesce(sum(length(payload ->> 'text')), 0) FROM referring_to('file/' || f.sha256)
+                  WHERE stream = 'twin/' || u.person)
+FROM upload_file f JOIN upload u ON u.id = f.upload
+WHERE u.person = %(person)s AND f.source IN ('text', 'office', 'pdf', 'picture', 'transcript')
+  AND f.speakers @> '{"needs_answer": true}' AND NOT f.speakers @> '{"has_llm": true}';
+
+-- name: leave_speakers_to_llm
+UPDATE upload_file f
+SET speakers = f.speakers || '{"has_llm": true}', speakers_to_check = f.speakers || '{"is_outdated": true}'
+FROM upload u WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s);
+
 -- name: speakers_of_file
 SELECT f.speakers FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.sha256 = %(sha256)s AND f.speakers IS NOT NULL

@@ -312,7 +312,9 @@ class Twin:
     def _parse_file(self, name: str, data: bytes) -> ParsedFile:
         """Parse a file's content, or raise `ValueError` with advice."""
         with _explain_bad_input():
-            return parse_upload(self.core.person, name, data, self.core.clock.now())
+            return parse_upload(
+                self.core.person, name, data, self.core.clock.now(), has_llm=self.core.model is not None
+            )
 
     def _warn_of_unknown_author(self, file: ParsedFile) -> None:
         """Warn if it is unclear which of a file's authors is the person."""

@@ -25,11 +25,11 @@ load_tokenizer = cache(WordPieceTokenizer)
 type ParsedFile = tuple[ParsedDocument, UploadContext]
 
 
-def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> ParsedFile:
+def parse_upload(person: Author, name: str, data: bytes, now: datetime, *, has_llm: bool = False) -> ParsedFile:
     """Parse a file that a person gives their twin at `now`. Raises RejectedInputError."""
-    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases))
+    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases), has_llm=has_llm)
     upload = UploadContext(person=person, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)
-    return parse_file(name, data, options), upload
+    return parse_file(name, data, options), upload.replace(has_llm=has_llm)
 
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:

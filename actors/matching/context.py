@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from math import ceil
 from typing import NamedTuple
 
+from actors.matching.prompts import MIXED_PASSAGE_NOTE
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.ports import ChatMessage
@@ -203,6 +204,7 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
         fields = {
             "in_reply_to": passage.question[-MAX_TEXT_CHARS:],
             "passage": evidence.quote[:MAX_TEXT_CHARS],
+            "caution": MIXED_PASSAGE_NOTE if evidence.whose == "unknown" else "",
             "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),
             "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],
         }

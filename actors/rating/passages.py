@@ -180,10 +180,12 @@ class _VisibleText:
     def is_own(self, memory: Memory) -> bool:
         """Return whether a memory is the person's own text, and may be read.
 
-        A shared page without a first person, such as minutes or a plan, belongs to the group.
+        A shared page without a first person, such as minutes or a plan, belongs to the group. A passage in which others
+        may speak too is left to the LLM that rates, but the value summary cites single sentences and so omits it.
         """
         data = memory.metadata
-        if data.get("whose") != "own" or not self.is_searchable(memory):
+        is_mixed = data.get("whose") == "unknown" and data.get("deferred") and self._use != "value_summary"
+        if not (data.get("whose") == "own" or is_mixed) or not self.is_searchable(memory):
             return False
         return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
 

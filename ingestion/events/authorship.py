@@ -2,6 +2,8 @@
 
 A file with one author is the uploader's unless it names somebody else. Among several, the uploader is found by
 the export's own marks, by name or by their answer. Text without an author is then nobody's.
+
+With an LLM, no byline is looked for in a continuous text. The LLM reads it, and may have the uploader asked.
 """
 
 import re
@@ -13,11 +15,11 @@ from functools import lru_cache
 from ingestion.events.chunking import Provenance, find_provenance
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import hash_parts
-from ingestion.extraction.bylines import find_byline, may_be_person
+from ingestion.extraction.bylines import Byline, find_byline, may_be_person, shows_other_writer
 from ingestion.parsers.base import Item, ParsedDocument
 from ingestion.parsers.chats.messages import SELF_LABELS, split_author
 from ingestion.speakers.labels import NUMBERED_SPEAKER, is_person_name
-from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileAuthor, FileAuthors, NameMatch
+from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, AnsweredFile, FileAuthor, FileAuthors, NameMatch
 from parley.profile.extraction import Author, SourceText
 from parley.profile.withheld import fingerprint_texts
 from parley.text.words import split_words
@@ -147,10 +149,10 @@ class DocumentAuthorship:
         self._document = document
         self._upload = upload
         found = self._find_speakers() if document.items else self._find_writer()
-        if len(found.authors) == 1:
+        if len(found.authors) == 1 or found.candidates:
             hashes = sorted(fingerprint[:4] for fingerprint in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
             found = found.replace(sketch=hashes[:_SKETCH_SIZE])
-        self.speakers = apply_answers(found, upload.sha256, upload.answers)
+        self.speakers = apply_answers(found.replace(has_llm=upload.has_llm), upload.sha256, upload.answers)
         self._own = {author.name: author for author in self.speakers.authors if author.is_own}
 
     def is_own(self, item: Item) -> bool:
@@ -282,8 +284,10 @@ class DocumentAuthorship:
         person = self._upload.person
         if document.is_records or document.calendar or document.stated:
             return FileAuthors()
+        if self._upload.candidates:
+            return FileAuthors(authors=self._upload.candidates)
 
-        name, is_declared = find_byline(document.text, person)
+        name, is_declared = Byline() if self._upload.has_llm else find_byline(document.text, person)
         if name and not (self._upload.own or may_be_person(name, person)):
             # Whoever says that they wrote a note headed "Ben Hall", or filled in his template, is not thereby Ben.
             author = FileAuthor(name=name, messages=1, match="unknown", is_label=not is_declared)
@@ -310,7 +314,7 @@ def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     if document.is_records:
         return False
     authors = DocumentAuthorship(document, upload).speakers.authors
-    return all(author.is_own for author in authors)
+    return not authors or any(author.is_own for author in authors)
 
 
 def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadContext:
@@ -320,22 +324,45 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
     byline is claimed if they have answered that it is theirs.
     """
     speakers = DocumentAuthorship(document, upload).speakers
-    if document.items and speakers.needs_answer:
+    if (document.items or speakers.candidates) and speakers.needs_answer:
         return upload.replace(project=None)
+    if ALL_MINE in speakers.own_names:
+        return upload.replace(claimed=[SELF])
+    if speakers.candidates:
+        return upload.replace(speaks_as=sorted(speakers.own_names))
 
     names = [author.name for author in speakers.authors if author.is_own and author.match != "certain"]
     return upload.replace(claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
 
 
 def find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
-    """Find other people's words and the dated sections in a continuous text. A table's authorship is unknown."""
+    """Find other people's words and the dated sections in a continuous text. A table's authorship is unknown.
+
+    With an LLM, the layout only tells where others may speak, and whichever prompt shows such a passage judges it.
+    """
     if document.is_records:
         return Provenance(None)
     if not is_own_text(document, upload):
         return Provenance([(0, len(document.text.encode()))])
     if document.calendar is not None:
         return Provenance(document.invitations)
-    return find_provenance(source, upload.writer, upload.uploaded_at.date())
+
+    provenance = find_provenance(source, upload.writer, upload.uploaded_at.date())
+    if not upload.has_llm:
+        return provenance
+    if not upload.claimed and (upload.speaks_as or shows_other_writer(document.text, upload.person)):
+        return provenance._replace(others=None)
+    return provenance._replace(others=(), doubtful=provenance.others or ())
+
+
+def add_doubt(speakers: FileAuthors, names: Iterable[str], person: Author) -> FileAuthors:
+    """Return a text's authors with an open question: did the person write all of it, or under one of these `names`?"""
+    offered = {*names, *(author.name for author in speakers.candidates)} - {ALL_MINE}
+    authors = [
+        FileAuthor(name=name, messages=1, match="unknown", is_label=is_label(name, person)) for name in sorted(offered)
+    ]
+    authors.append(FileAuthor(name=ALL_MINE, messages=0, match="unknown", is_label=True))
+    return speakers.replace(authors=authors, needs_answer=True, has_llm=True)
 
 
 def build_item_id(item: Item) -> str:

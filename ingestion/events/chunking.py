@@ -10,6 +10,7 @@ from pydantic import Field
 
 from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.entry_dates import find_entry_dates
+from ingestion.extraction.spans import overlaps
 from memory.encoders.tokenizer import count_tokens
 from parley.events.imports import AttributedPassage
 from parley.profile.extraction import Author, SourceText
@@ -240,10 +241,12 @@ class Provenance(NamedTuple):
     Attributes:
         others: Ranges [start, end) written by other people. None if authorship is unknown.
         entries: The start and date of each separately dated section.
+        doubtful: Ranges that others may have written. A passage with any stays whole, and its author is unknown.
     """
 
     others: Sequence[tuple[int, int]] | None
     entries: Sequence[tuple[int, datetime]] = ()
+    doubtful: Sequence[tuple[int, int]] = ()
 
 
 def find_provenance(source: SourceText, author: Author, today: date, start: int = 0) -> Provenance:
@@ -269,7 +272,7 @@ def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) 
     for passage in passages:
         for entry, begin, written_at in _split_by_entry(passage, origin.entries):
             for text, start, end, is_own in split_by_author(entry, begin, origin.others or ()):
-                own = None if origin.others is None else is_own
+                own = None if origin.others is None or overlaps(origin.doubtful, start, end) else is_own
                 attributed.append(AttributedPassage(text=text, start=start, end=end, own=own, written_at=written_at))
     return tuple(attributed)
 

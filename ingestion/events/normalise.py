@@ -74,6 +74,7 @@ def build_document_events(
             private_ranges=private.clip(chunk.start, chunk.end),
             dated_by=source.dated_by,
             is_claimed=bool(upload.claimed),
+            speaks_as=upload.speaks_as,
             is_calendar=calendar is not None,
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )
@@ -147,7 +148,7 @@ def summarize_contents(
     if not found and document.calendar is None:
         chunks = select_events(events, ChunkImported)
         found = len(chunks)
-        owned = sum(map(_has_own_passage, chunks))
+        owned = 0 if document.is_records else sum(map(_has_own_passage, chunks))
 
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):
@@ -165,8 +166,8 @@ def summarize_contents(
 
 
 def _has_own_passage(chunk: ChunkImported) -> bool:
-    """Return whether the uploader wrote any passage of a chunk."""
-    return any(passage.own for passage in chunk.passages)
+    """Return whether the uploader may have written any passage of a chunk."""
+    return any(passage.own is not False for passage in chunk.passages)
 
 
 def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[datetime]:

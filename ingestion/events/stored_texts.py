@@ -168,7 +168,7 @@ def _rebuild_document(
         source = SourceText(
             text=text, kind=kind, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by
         )
-        yield StoredText(source.replace(is_claimed=chunk.event.is_claimed), 0, chunk)
+        yield StoredText(source.replace(is_claimed=chunk.event.is_claimed, speaks_as=chunk.event.speaks_as), 0, chunk)
 
 
 def _rebuild_notes(
@@ -195,7 +195,11 @@ def _rebuild_items(
         if str(stored.id) in ids:
             text = messages[item.revision.item].text
             source = SourceText(
-                text=text, written_at=stored.occurred_at, dated_by=item.dated_by, is_claimed=item.is_claimed
+                text=text,
+                written_at=stored.occurred_at,
+                dated_by=item.dated_by,
+                is_claimed=item.is_claimed,
+                is_unattributed=not item.own,
             )
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
             source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
@@ -205,6 +209,8 @@ def _rebuild_items(
 
 def _describe_kind(item: ItemImported) -> str:
     """Tell the extractor what kind of text an item is and who could read it, such as "a one-to-one chat"."""
+    if not item.own:
+        return "a part of a transcript that names no speaker, and may be anybody's"
     if item.source == "mail":
         return "an e-mail"
     if item.source == "assistant":

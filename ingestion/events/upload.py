@@ -5,7 +5,7 @@ from datetime import datetime
 
 from pydantic import AwareDatetime, Field
 
-from memory.journal.file_queries import AnsweredFile
+from memory.journal.file_queries import AnsweredFile, FileAuthor
 from parley.events.imports import Revision
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import twin_address
@@ -31,6 +31,9 @@ class UploadContext(Value):
         claimed: The byline under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.
         members: The names of the project's other members, who may share the person's first name.
+        has_llm: An LLM judges whose words a continuous text holds.
+        candidates: The authors whom it has offered the person to choose from, if it was unsure.
+        speaks_as: The names that they have chosen among those, unless they wrote all of it.
     """
 
     person: Author
@@ -45,6 +48,9 @@ class UploadContext(Value):
     claimed: tuple[str, ...] = ()
     answers: tuple[AnsweredFile, ...] = ()
     members: tuple[str, ...] = ()
+    has_llm: bool = False
+    candidates: tuple[FileAuthor, ...] = ()
+    speaks_as: tuple[str, ...] = ()
 
     @property
     def writer(self) -> Author:

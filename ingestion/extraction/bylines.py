@@ -9,6 +9,7 @@ from ingestion.extraction.attribution import GREETING, MAIL_HEADER, find_foreign
 from ingestion.extraction.fields import is_field
 from ingestion.extraction.spans import blank_spans
 from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name
+from ingestion.speakers.turns import find_turns, has_narrator, has_unknown_speakers
 from memory.encoders.tokenizer import count_tokens
 from parley.profile.extraction import Author
 from parley.text.detect import detect_language
@@ -81,6 +82,15 @@ def find_byline(text: str, person: Author) -> Byline:
     edges = "\n".join(lines[:3] + _split_lines(text[-_EDGE_CHARS:])[-2:])
     shown += map(Byline, _INTRODUCTION.findall(edges))
     return max(shown, key=lambda byline: byline.is_declared, default=signed)
+
+
+def shows_other_writer(text: str, person: Author) -> bool:
+    """Return whether a text bears another's name, or seems to have several speakers whose turns cannot be found."""
+    byline = find_byline(text, person)
+    if byline.name and not may_be_person(byline.name, person):
+        return True
+    turns = find_turns(text)
+    return (not turns or has_narrator(text, turns)) and has_unknown_speakers(text, (person.name, *person.aliases))
 
 
 def may_be_person(name: str, person: Author) -> bool:

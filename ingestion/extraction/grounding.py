@@ -1,9 +1,9 @@
 """Check the LLM's claims against what code can prove, and turn them into statements.
 
 A claim is wrong unless its quote is in the texts, its types and dates are valid, and its references point to known
-entries. A claim from a quoted block or a markup comment is left out. Each statement passes the privacy filter.
+entries. Whose words they are is for the LLM to judge. Each statement passes the privacy filter.
 
-The docstrings of the response's models, `ExtractionResponse` and `Dismissal`, are part of the prompt.
+The docstrings of the response's models, such as `Dismissal`, are part of the prompt.
 """
 
 from bisect import bisect_left, bisect_right
@@ -17,10 +17,8 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
 
-from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.prompts import EMPTY_PERIOD, QUOTE_NOT_FOUND, REASON_NOT_FOUND
-from ingestion.extraction.spans import blank_spans, overlaps
 from parley.errors import RequestError
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
@@ -29,7 +27,7 @@ from parley.profile.base import ExtractedClaim, More
 from parley.profile.categories import parse_category
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Statement
-from parley.profile.extraction import Author, Caution, ExtractedStatement, SourceText
+from parley.profile.extraction import Caution, ExtractedStatement, SourceText
 from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
@@ -63,11 +61,19 @@ class NameGroup(Value):
     texts: tuple[str, ...]
 
 
+class Unsure(Value):
+    """Text `n`, if you cannot tell which words are the author's, with its speakers' or writers' names."""
+
+    n: int
+    names: tuple[str, ...] = ()
+
+
 class ExtractionResponse(Value):
     """The answer."""
 
     statements: tuple[SkipValidation[_Claim], ...]  # `GroundedBatch` validates each by itself.
     names: tuple[OnErrorOmit[NameGroup], ...] = ()
+    unsure: tuple[Unsure, ...] = ()
 
 
 def parse_claim(claim: object) -> ValueClaim | Dismissal:
@@ -86,12 +92,11 @@ class ByteRange(NamedTuple):
 class IndexedText:
     """A source text with its structure, computed on first use. Positions are in characters."""
 
-    def __init__(self, index: int, source: SourceText, author: Author) -> None:
+    def __init__(self, index: int, source: SourceText) -> None:
         self.index = index
         self.source = source
         self.text = source.text
         self.privacy = PrivacyFilter(source.text)
-        self._author = author
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -100,18 +105,9 @@ class IndexedText:
 
     @cached_property
     def _sentences(self) -> list[tuple[int, int]]:
-        """The ranges of the text's sentences, without what is quoted from others."""
-        own = blank_spans(self.text, self._foreign)
-        return [span for block in split_blocks(self.text) for span in split_sentences(own, block.start, block.end)]
-
-    @cached_property
-    def _foreign(self) -> list[tuple[int, int]]:
-        """The ranges that are plainly quoted from somebody else."""
-        return find_quoted_spans(self.text, self._author)
-
-    def is_foreign(self, position: int) -> bool:
-        """Return whether a character is in somebody else's words."""
-        return overlaps(self._foreign, position, position + 1)
+        """The ranges of the text's sentences."""
+        blocks = split_blocks(self.text)
+        return [span for block in blocks for span in split_sentences(self.text, block.start, block.end)]
 
     def expand_to_sentences(self, start: int, end: int) -> tuple[int, int]:
         """Widen a range to the sentences that it touches, unless they are very long."""
@@ -170,6 +166,7 @@ class GroundedBatch:
         unread: An `Unread` statement for each of those that may be a limit or a secret.
         names: The entity type of each name that the LLM has listed.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
+        doubts: By the index of a text whose writer the LLM is unsure of, the names in it.
         cautions: What the person should know about the reading.
         mixes_files: A quote may come from either of two files.
     """
@@ -184,6 +181,7 @@ class GroundedBatch:
     unread: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     names: dict[str, str] = field(default_factory=dict[str, str])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
+    doubts: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     cautions: set[Caution] = field(default_factory=set[Caution])
     mixes_files: bool = False
 
@@ -207,6 +205,19 @@ class GroundedBatch:
         for group in groups:
             self.names |= dict.fromkeys(group.texts, group.type.upper())
 
+    def add_doubts(self, doubts: Sequence[Unsure]) -> None:
+        """Note the texts whose writer is unclear, with those of the names that they really hold.
+
+        An allergy in them may be anybody's, so code must not add it. A text that the author has claimed is not unclear.
+        """
+        names = {doubt.n: doubt.names for doubt in doubts}
+        for number, segment in enumerate(self.segments, 1):
+            text = segment.parent
+            if number in names and not text.source.is_claimed:
+                self.doubts[text.index] = [name for name in names[number] if name.strip() and name in text.text]
+                self.dismissed.append(segment.byte_range)
+                self.cautions.add("unclear_author")
+
     def keep_omitted(self, earlier: "GroundedBatch") -> None:
         """Take over the valid statements of an `earlier` answer that this repair of it has left out."""
         repeated = {(found.source, found.statement.key) for found in self.statements}
@@ -215,6 +226,7 @@ class GroundedBatch:
         ]
         self.names |= earlier.names
         self.dismissed += earlier.dismissed
+        self.doubts |= earlier.doubts
         self.cautions |= earlier.cautions
         self.mixes_files |= earlier.mixes_files
 
@@ -230,10 +242,8 @@ class GroundedBatch:
         self.unread.append(sentence.mark_unread())
 
     def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
-        """Record a claim as a statement or dismissal, unless it quotes somebody else. Raises ValueError if wrong."""
+        """Record a claim as a statement or dismissal. Raises ValueError if wrong."""
         evidence = self._locate_quote(claim)
-        if evidence is None:
-            return
         if isinstance(claim, Dismissal):
             self.dismissed.append(evidence.byte_range)
             return
@@ -250,8 +260,8 @@ class GroundedBatch:
         if extracted not in self.statements:
             self.statements.append(extracted)
 
-    def _locate_quote(self, claim: ExtractedClaim) -> Segment | None:
-        """Return the sentences around a claim's quote, or None if they are somebody else's words.
+    def _locate_quote(self, claim: ExtractedClaim) -> Segment:
+        """Return the sentences around a claim's quote.
 
         The text that the claim names is searched first. Raises ValueError if no text has the quote.
         """
@@ -261,15 +271,13 @@ class GroundedBatch:
             raise ValueError(QUOTE_NOT_FOUND)
 
         self.mixes_files |= len({match.parent.source.file for match in matches}) > 1
-        for parent, start, end in matches:
-            if not parent.is_foreign(end - 1):
-                return Segment(parent, *parent.expand_to_sentences(start, end))
-        return None
+        parent, start, end = matches[0]
+        return Segment(parent, *parent.expand_to_sentences(start, end))
 
     def _locate_reason(self, words: str, evidence: Segment) -> tuple[str | None, Segment]:
         """Find the `words` of a reason in or next to a claim's quote. Return them, and the quote widened to them.
 
-        The reason is None if it stands elsewhere or is somebody else's, and ValueError is raised if no text has it. As
+        The reason is None if it stands elsewhere, and ValueError is raised if no text has it. As
         part of the quote, it is hidden, forgotten and erased with its sentence.
         """
         parent = evidence.parent
@@ -280,7 +288,7 @@ class GroundedBatch:
         for reason in (match for match in matches if match.parent is parent):
             start, end = parent.expand_to_sentences(reason.start, reason.end)
             between = parent.text[min(end, evidence.end) : max(start, evidence.start)]
-            if not (between.strip() or parent.is_foreign(reason.start) or parent.is_foreign(reason.end - 1)):
+            if not between.strip():
                 return reason.text, Segment(parent, min(start, evidence.start), max(end, evidence.end))
         return None, evidence
 

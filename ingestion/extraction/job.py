@@ -78,6 +78,7 @@ async def _extract_with_llm(
     statements = [found for batch in batches for found in (*batch.statements, *batch.unread)]
     cautions = frozenset(caution for batch in batches for caution in batch.cautions)
     names = {name: kind for batch in batches for name, kind in batch.names.items()}
+    doubts = {index: writers for batch in batches for index, writers in batch.doubts.items()}
 
     allergies = await _find_allergies(texts, author)
     dismissed = [span for batch in batches for span in batch.dismissed]
@@ -87,7 +88,7 @@ async def _extract_with_llm(
         statements += _select_missed_allergies(stated, extracted, dismissed)
 
     statements.sort(key=lambda found: (found.source, found.start))
-    return Extraction(statements=statements, names=names, cautions=cautions)
+    return Extraction(statements=statements, names=names, doubts=doubts, cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:

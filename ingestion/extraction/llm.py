@@ -14,6 +14,7 @@ from ingestion.extraction.prompts import (
     HARMLESS_TEXT,
     KNOWN_ENTRIES_NOTE,
     PROJECTS_NOTE,
+    SPEAKS_AS_CONTEXT,
     SYSTEM_PROMPT,
     TO_ASSISTANT_CONTEXT,
     UNDATED_NOTE,
@@ -54,7 +55,7 @@ async def extract_batches(
         async with slots:
             return await _read_batch(model, author, known, segments)
 
-    results = await finish_all(map(read, _build_batches(texts, author)))
+    results = await finish_all(map(read, _build_batches(texts)))
     return [batch for result in results for batch in result]
 
 
@@ -80,7 +81,7 @@ async def _read_batch(
 
 def _build_segment(source: SourceText, author: Author) -> Segment:
     """Return the whole of a text as a segment."""
-    return Segment(IndexedText(0, source, author), 0, len(source.text))
+    return Segment(IndexedText(0, source), 0, len(source.text))
 
 
 def _isolate(segment: Segment, surroundings: Surroundings, author: Author) -> Segment:
@@ -112,6 +113,7 @@ async def _request(
         batch = GroundedBatch(segments, shown, zone, projects, known)
         batch.add_claims(response.statements)
         batch.add_names(response.names)
+        batch.add_doubts(response.unsure)
         if readings:
             batch.keep_omitted(readings[-1])
         readings.append(batch)
@@ -152,13 +154,13 @@ def measure_source(source: SourceText) -> int:
     return measure_text(source.context + source.question + source.text)
 
 
-def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list[Segment]]:
+def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
     """Cut the texts into segments, and pack those in order into batches that each fit one request."""
     batch: list[Segment] = []
     total = 0
     for index, source in enumerate(texts):
         start, end = source.part or (0, len(source.text))
-        whole = Segment(IndexedText(index, source, author), start, end)
+        whole = Segment(IndexedText(index, source), start, end)
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
@@ -271,6 +273,7 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     context = (
         TO_ASSISTANT_CONTEXT if source.to_assistant else "",
         CLAIMED_TEXT_CONTEXT if source.is_claimed else "",
+        SPEAKS_AS_CONTEXT.format(names=" / ".join(source.speaks_as)) if source.speaks_as else "",
         source.context,
         text[: min(preceding, CONTEXT_CHARS)],
         text[preceding : segment.start],

@@ -71,6 +71,9 @@ UNDATED_NOTE = (
 CLAIMED_TEXT_CONTEXT = "The author has confirmed that they wrote the next text, whatever name it bears."
 """Precedes a text that the person has claimed as their own, despite its byline."""
 
+SPEAKS_AS_CONTEXT = "The author has confirmed that in the next text they are {names}."
+"""Precedes a text in which the person has chosen their names."""
+
 TO_ASSISTANT_CONTEXT = "A prompt for an AI assistant."
 """Precedes a text that the person wrote to an AI assistant."""
 

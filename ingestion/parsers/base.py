@@ -78,6 +78,7 @@ class ParseOptions(Value):
         now: Reference time for ambiguous dates and the calendar window.
         timezone: The user's IANA zone, used for times without an offset and for all-day events.
         names: The user's names, used to find them among attendees and form respondents.
+        has_llm: An LLM reads the file, so free text is split into turns only where that hides nothing from it.
         past_days: Days before `now` from which recurring events are expanded.
         future_days: Days after `now` until which they are expanded.
         ocr_languages: Tesseract's languages, joined by "+".
@@ -87,6 +88,7 @@ class ParseOptions(Value):
     now: AwareDatetime
     timezone: str = "UTC"
     names: tuple[str, ...] = ()
+    has_llm: bool = False
     limit_bytes: int = Field(default=20 * 1024 * 1024, gt=0)
     limit_pages: int = Field(default=2_000, gt=0)
     limit_chars: int = Field(default=8_000_000, gt=0)

@@ -23,7 +23,7 @@ from ingestion.speakers.labels import (
 )
 from parley.text.quotation import FIRST_PERSON
 
-_GENERATED = (Layout.ZOOM_CHAT, Layout.CAPTION)
+GENERATED_LAYOUTS = (Layout.ZOOM_CHAT, Layout.CAPTION)
 _WEAK = (Layout.BRACKETS, Layout.OTHER_MARK, Layout.LIST_ITEM, Layout.OWN_LINE)
 """Layouts that lists and headings have too."""
 _WEAK_WEIGHT = 0.3
@@ -86,7 +86,7 @@ def _select_speakers(text: str, labels: Sequence[SpeakerLabel]) -> list[SpeakerL
     by_layout: defaultdict[Layout, list[SpeakerLabel]] = defaultdict(list)
     for label in labels:
         by_layout[label.layout].append(label)
-    if labels and labels[0].layout in _GENERATED:
+    if labels and labels[0].layout in GENERATED_LAYOUTS:
         return by_layout[labels[0].layout]
 
     openings = _read_openings(text, labels)
@@ -99,7 +99,10 @@ def _select_speakers(text: str, labels: Sequence[SpeakerLabel]) -> list[SpeakerL
         labels = [label for label in labels if label.layout is Layout.AFTER_TIME or label.start < main[0].start]
 
     others = (label for group in groups for label in group if label.layout not in _WEAK)
-    selected = {*main, *(label for label in others if label.layout in _GENERATED or is_written_like_name(label.name))}
+    selected = {
+        *main,
+        *(label for label in others if label.layout in GENERATED_LAYOUTS or is_written_like_name(label.name)),
+    }
     names = {label.name for label in selected}
     # A transcript that was typed by hand does not keep to one layout.
     return [label for label in labels if label in selected or (label.name in names and label.layout not in _WEAK)]
@@ -182,7 +185,7 @@ class _Boundaries:
         """Return whether the line at `start` may be somebody else's."""
         stamp = LEADING_STAMP.match(self._text, start)
         label = self._labels.get(start)
-        if speaker.layout in _GENERATED:
+        if speaker.layout in GENERATED_LAYOUTS:
             return bool(stamp and _SECONDS.search(stamp["stamp"]))
 
         if _DATE_LINE.match(self._text, start) or stamp:
@@ -253,7 +256,7 @@ def _read_openings(text: str, labels: Sequence[SpeakerLabel]) -> dict[int, str]:
 def _keep_names(labels: Sequence[SpeakerLabel]) -> list[SpeakerLabel]:
     """Drop the labels of one layout that only resemble a speaker, such as "one thing:" and "Budget:"."""
     layout = labels[0].layout
-    if layout in _GENERATED:
+    if layout in GENERATED_LAYOUTS:
         return list(labels)
 
     is_timed = all(label.stamp for label in labels)
@@ -308,7 +311,7 @@ def _collect_evidence(names: Sequence[str], lines: Sequence[str]) -> _Evidence:
 
 def _is_dialogue(labels: Sequence[SpeakerLabel], openings: dict[int, str]) -> bool:
     """Return whether the labels of one layout are speakers, and not fields, headings or a timetable."""
-    if labels[0].layout in _GENERATED:
+    if labels[0].layout in GENERATED_LAYOUTS:
         return True
     named = [label for label in _keep_names(labels) if openings[label.start]]
     if len(named) < 2:

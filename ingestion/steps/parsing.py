@@ -11,6 +11,7 @@ from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.steps.stores import IngestionStores
+from memory.journal.file_queries import FileAuthors
 from memory.journal.uploads import FileJob
 from parley.errors import IngestionError
 from parley.events.imports import ChunkImported
@@ -49,15 +50,19 @@ class ParsedFile:
 async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     """Parse a job's file, store its text, and report its speakers and contents for the uploader to see.
 
+    A file that was imported before is parsed as it was then, with or without an LLM, so that it gives the same events.
+
     Raises:
         RejectedInputError: If it cannot be parsed.
         IngestionError: If the stored original is damaged.
     """
-    document = await _load_document(stores, job)
+    earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors(has_llm=stores.has_llm)
+    document = await _load_document(stores, job, has_llm=earlier.has_llm)
     await _reject_if_offsets_moved(stores, job, document)
     await _store_text(stores, job, document)
 
-    upload = adapt_upload(document, await _load_upload(stores, job))
+    upload = await _load_upload(stores, job)
+    upload = adapt_upload(document, upload.replace(has_llm=earlier.has_llm, candidates=earlier.candidates))
     items = DocumentItems(document, upload, stores.wordpieces)
     await stores.documents.report_speakers(job, items.authorship.speakers)
     job = job.replace(project=upload.project)
@@ -83,14 +88,14 @@ def build_author(person: Person) -> Author:
     return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
 
-async def _load_document(stores: IngestionStores, job: FileJob) -> ParsedDocument:
+async def _load_document(stores: IngestionStores, job: FileJob, *, has_llm: bool) -> ParsedDocument:
     """Read the stored original and parse it in a thread. Raises `IngestionError` if its hash does not match."""
     person = await stores.registry.get_person(job.person)
     data = await stores.originals.read(job.sha256)
     if hashlib.sha256(data).hexdigest() != job.sha256:
         raise IngestionError(f"the stored original of {job.name!r} is damaged")
 
-    options = stores.build_parse_options(person, job.uploaded_at)
+    options = stores.build_parse_options(person, job.uploaded_at).replace(has_llm=has_llm)
     return await asyncio.to_thread(parse_document, job.name, data, options)
 
 

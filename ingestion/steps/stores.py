@@ -44,6 +44,7 @@ class IngestionStores:
             now=now,
             timezone=person.timezone,
             names=(person.name, *person.aliases),
+            has_llm=self.has_llm,
             limit_bytes=self.limit_bytes,
             ocr_languages=self.ocr_languages,
             speech_model=self.speech_model,

@@ -194,11 +194,17 @@ class FileWriter:
         return self._file.items.build_version(item, statements, deferred=plan.is_deferred, is_bulk=plan.is_bulk)
 
     def _measure_own_items(self, items: Sequence[Item]) -> dict[str, int]:
-        """Return how many characters an LLM would read for each item that the uploader wrote, by item ID."""
+        """Return how many characters an LLM would read for each item that the uploader wrote, by item ID.
+
+        Offline, that includes the words between a transcript's turns, which an LLM may later find to be theirs.
+        """
+        is_split_offline = self._file.document.source == "transcript" and not self._plan.is_deferred
         sizes: dict[str, int] = {}
         for item in items:
             if text := self._plan.item_texts.get(item):
                 sizes[build_item_id(item)] = measure_source(trim_context(text))
+            elif is_split_offline and self._plan.item_texts and not item.author:
+                sizes[build_item_id(item)] = len(item.text)
         return sizes
 
     async def _queue_items(

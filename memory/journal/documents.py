@@ -125,6 +125,22 @@ class DocumentStore:
         """Record whose words are in a file."""
         await self._update_file("file_speakers", file, speakers=speakers.model_dump_json())
 
+    async def ask_about_speakers(self, person: str, sha256: str, speakers: FileAuthors) -> None:
+        """Record an LLM's question about whose words are in a file, on every upload of it."""
+        encoded = speakers.model_dump_json()
+        await self._postgres.execute("ask_about_speakers", person=person, sha256=sha256, speakers=encoded)
+
+    async def measure_unjudged_files(self, person: str) -> dict[str, int]:
+        """Count the characters of each free text whose authors were unclear without an LLM, by its SHA-256."""
+        rows = await self._postgres.fetch_all("unjudged_files", person=person)
+        return {sha256: int(chars) for sha256, chars in rows}
+
+    async def leave_speakers_to_llm(self, person: str) -> bool:
+        """Mark those files to be imported anew for an LLM, and return whether there are any."""
+        files = await self.measure_unjudged_files(person)
+        await self._postgres.execute("leave_speakers_to_llm", person=person, files=list(files))
+        return bool(files)
+
     async def find_speakers(self, person: str, sha256: str) -> FileAuthors | None:
         """Return whose words are in a person's file, or None if they have no such file that has been parsed."""
         row = await self._postgres.fetch_one("speakers_of_file", person=person, sha256=sha256)

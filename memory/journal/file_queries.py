@@ -20,6 +20,8 @@ SELF = "Me"
 """The name of an author whom a file shows to be its owner, without naming them."""
 UNNAMED = "Unnamed speaker"
 """The name of whoever speaks in captions without labels, or in a layout that cannot be split into turns."""
+ALL_MINE = "All of it is mine"
+"""The choice that stands beside the names in a text whose author an LLM is unsure of."""
 
 
 class FileQueries:
@@ -149,6 +151,8 @@ class FileAuthors(Value):
         needs_answer: It is unclear which of them the uploader is.
         is_answered: An answer, about this file or another, has changed how it is read.
         sketch: The smallest short hashes of its sentences (MinHash), by which a newer version is recognised.
+        has_llm: It was parsed for an LLM, which judges the authors that its format does not state.
+        is_outdated: It was parsed without one, and is to be imported anew.
     """
 
     authors: tuple[FileAuthor, ...] = ()
@@ -157,6 +161,13 @@ class FileAuthors(Value):
     needs_answer: bool = False
     is_answered: bool = False
     sketch: tuple[str, ...] = ()
+    has_llm: bool = False
+    is_outdated: bool = False
+
+    @property
+    def candidates(self) -> tuple[FileAuthor, ...]:
+        """What the uploader can choose from if an LLM was unsure whose words these are. Otherwise empty."""
+        return self.authors if ALL_MINE in self.names else ()
 
     @property
     def names(self) -> set[str]:

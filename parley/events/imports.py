@@ -113,6 +113,7 @@ class ChunkImported(_TextImported):
         private_ranges: The parts that are never shared.
         is_calendar: The text was generated from a calendar.
         notes: The calendar notes that begin in it.
+        speaks_as: The names under which the person has answered that they write in the file.
     """
 
     kind: Literal["chunk_imported"] = "chunk_imported"
@@ -123,6 +124,7 @@ class ChunkImported(_TextImported):
     private_ranges: tuple[ByteRange, ...] = ()
     is_calendar: bool = False
     notes: tuple[NoteRange, ...] = ()
+    speaks_as: tuple[str, ...] = ()
 
 
 class ReplyLinks(Value):

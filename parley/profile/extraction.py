@@ -47,6 +47,8 @@ class SourceText(Value):
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         is_reply: Its source records what it replies to, so `question` is more than a guess.
         is_claimed: The author has confirmed that they wrote it, whatever name it bears.
+        speaks_as: The names under which they have said that they write in it, beside other people.
+        is_unattributed: It stands between the turns of a transcript, so only an LLM can tell whose it is.
         is_description: The author typed it to tell their twin about themselves, so "Vegan." means that they are.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
@@ -69,6 +71,8 @@ class SourceText(Value):
     context: str = ""
     is_reply: bool = False
     is_claimed: bool = False
+    speaks_as: tuple[str, ...] = ()
+    is_unattributed: bool = False
     is_description: bool = False
     to_twin: bool = False
     to_assistant: bool = False
@@ -119,11 +123,13 @@ class Extraction(Value):
         names: The OntoNotes type of each name that an LLM has seen in the texts.
         unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
             without an LLM. A text without any is left out.
+        doubts: By the index of a text whose writer an LLM was unsure of, the names in it that may be the author's.
     """
 
     statements: tuple[ExtractedStatement, ...] = ()
     names: dict[str, str] = Field(default_factory=dict)
     unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
+    doubts: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     cautions: frozenset[Caution] = frozenset()
 
 

@@ -17,7 +17,7 @@ from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from ingestion.replacements.files import ImportedFile
 from ingestion.replacements.store import FileHistory, ReplacementStore
-from memory.journal.file_queries import SELF, UNNAMED, FileAuthors
+from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors
 from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
@@ -409,6 +409,8 @@ def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own
 
     `has_own_words` says whether anything in them was read as the uploader's.
     """
+    if any(speaker.name == ALL_MINE for speaker in authorship.speakers):
+        return _describe_doubt(files, authorship)
     if authorship.needs_answer:
         question = _word_question(files[0], authorship.speakers)
         question += " Until you answer, your twin learns nothing about you from it."
@@ -428,6 +430,21 @@ def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own
     if authorship.unattributed:
         sentences.append(f"Passages without a known speaker, which count for nobody: {authorship.unattributed:,}.")
     return f"{_list_briefly(files, 'files')}: {' '.join(sentences)}"
+
+
+def _describe_doubt(files: Sequence[str], authorship: FileAuthorship) -> str:
+    """Ask about the first of the files whose author an LLM was unsure of, or say how they were read once answered."""
+    if authorship.needs_answer:
+        return f"Which words in {files[0]} are yours? Your twin cannot tell, and reads it again when you answer."
+
+    names = [speaker.name for speaker in authorship.speakers if speaker.is_person]
+    if not names:
+        result = "Nothing was read as your words."
+    elif ALL_MINE in names:
+        result = "Read as your own words."
+    else:
+        result = f"Read as your words: those of {join_phrases(names)}."
+    return f"{_list_briefly(files, 'files')}: {result}"
 
 
 def _word_question(file: str, speakers: Sequence[FileSpeaker]) -> str:
@@ -512,7 +529,10 @@ async def describe_authorship(services: Services, person: str, sha256: str) -> F
     samples = await _load_samples(services, person, sha256, found)
     speakers: list[FileSpeaker] = []
     for author in sorted(found.authors, key=lambda author: (not author.is_own, -author.messages, author.name)):
-        sample = " ".join(samples.get(author.sample, "").split())[:_SAMPLE_CHARS]
+        text = samples.get(author.sample, "")
+        if found.candidates[1:]:  # They share one text, so each is shown from where it first names them.
+            text = "".join(text.partition(author.name)[1:])
+        sample = " ".join(text.split())[:_SAMPLE_CHARS]
         speakers.append(FileSpeaker(name=author.name, messages=author.messages, sample=sample, is_person=author.is_own))
     return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
 

@@ -12,6 +12,7 @@ from typing import get_args
 
 from actors.profile.unread_questions import CONFIRM, DISMISS
 from actors.profile_editor import ProfileEditor
+from memory.journal.file_queries import ALL_MINE
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
 from parley.journal import select_events
@@ -41,6 +42,7 @@ _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
 _KEEP_BACK = "withdraw and keep its entries back"
 _NOBODY = "none of them"
+_NOT_MINE = "None of it is mine"
 _RECENT_UPLOADS = 10
 _UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
 
@@ -220,7 +222,8 @@ async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Q
     for group in group_speakers(unclear):
         file = group.files[0]
         if group.needs_answer:
-            yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, _NOBODY)
+            nobody = _NOT_MINE if ALL_MINE in file.speakers else _NOBODY
+            yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, nobody)
 
     for replacement in await list_replacements(services, person, files.keys()):
         if replacement.state == "asked":
@@ -267,7 +270,7 @@ async def _carry_out(question: Question, answer: str, services: Services, access
         case [_, "release", source], _:
             await answer_release(services, person, source, answer)
         case [_, "speaker", file], _:
-            change = DocumentChangeIn(speakers=[] if answer == _NOBODY else [answer])
+            change = DocumentChangeIn(speakers=[] if answer in (_NOBODY, _NOT_MINE) else [answer])
             await change_document(services, access, person, file, change)
         case [_, "replacement", newer, earlier], _:
             change = DocumentChangeIn(replaces={earlier: answer == "yes"})

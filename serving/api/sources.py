@@ -13,7 +13,7 @@ from pydantic import ConfigDict, Field, HttpUrl
 from ingestion.connectors.kinds import CONNECTOR_KINDS, ConnectionSpec, list_setup_steps, validate_connection
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.journal.connections import ConnectionKey, SourceConnection
-from memory.journal.text_queue import TextQueue
+from memory.journal.text_queue import TextAmount, TextQueue
 from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.profile.sources import identify_connection
@@ -207,7 +207,9 @@ async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | No
 
     queue = TextQueue(adapters.postgres, uid)
     queued = await queue.measure("again")
-    files = queued or await queue.measure("offline")
+    unjudged = await adapters.documents.measure_unjudged_files(uid)
+    unread = {sha256: TextAmount(chars=chars, is_bulk=False) for sha256, chars in unjudged.items()}
+    files = queued or (await queue.measure("offline") | unread)
     cost = estimate_cost(files.values())
 
     return RereadingOut(
@@ -234,6 +236,8 @@ async def set_rereading(services: Services, access: Access, uid: Uid, body: Rere
         await access.spend("uploads")
         require_llm(services.adapters.llm.settings)
         await queue.move("offline", "again")
+        if await services.adapters.documents.leave_speakers_to_llm(uid):
+            await services.hosts.reattribute(uid)
     else:
         await queue.move("again", "offline")
 

@@ -288,7 +288,7 @@ def _describe_replacement(replacement: models.FileReplacement) -> str:
 
 def _list_speakers(group: models.SpeakerGroup) -> list[str]:
     """Return a line for each speaker, with a sample of their words."""
-    return [f"{speaker.name}: “{speaker.sample}”" for speaker in group.speakers]
+    return [f"{speaker.name}: “{speaker.sample}”" if speaker.sample else speaker.name for speaker in group.speakers]
 
 
 def _quote(entry: models.ProfileEntryOut) -> str:

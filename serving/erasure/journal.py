@@ -73,37 +73,13 @@ _KEPT_RESTRICTED = "A hash of each entry that you had restricted, so that it sta
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
-async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, person: str) -> None:
-    """Erase what was stored under the wrong author, and queue the affected files to be read again.
-
-    The lines of all other authors stay, and so do the person's corrections of what was learned from them.
-    """
-    rows = await rewrite.fetch_all("take_files_to_check", person=person)
-    files = [(sha256, FileAuthors.model_validate(speakers)) for sha256, speakers in rows]
-    answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
-
-    outdated: set[str] = set()
-    changed_names: set[str] = set()
-    for sha256, before in files:
-        after = apply_answers(before, sha256, answers)
-        is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
-        if is_changed and await originals.has(sha256):
-            outdated.add(sha256)
-            changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
-            wrong = await _list_wrong_events(rewrite, person, sha256, before, after)
-            await _restore_replaced(rewrite, person, wrong)
-            await rewrite.blank(wrong)
-
-    for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
-        if speakers.names & changed_names and await originals.has(sha256):
-            outdated.add(sha256)
-    await rewrite.reingest_files(person, sorted(outdated))
-
-
 async def _list_wrong_events(
     rewrite: JournalRewrite, person: str, sha256: str, before: FileAuthors, after: FileAuthors
 ) -> list[str]:
     """List the IDs of a file's events that are wrongly attributed, now that its authors have changed to `after`."""
+    if before.candidates or before.is_outdated:
+        return await rewrite.find_file_events(person, [sha256])
+
     names = list(before.own_names ^ after.own_names)
     has_items = any(author.sample for author in before.authors)
     if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
@@ -195,7 +171,7 @@ class JournalErasure:
             case "forgotten":
                 await self._erase_forgotten(target.name)
             case "attribution":
-                await _reattribute_files(self._rewrite, self._originals, self._person)
+                await self._reattribute_files()
             case "room":
                 await self._erase_room(target.name)
             case "context":
@@ -343,6 +319,37 @@ class JournalErasure:
         await self._keep_restrictions(set(events))
         await rewrite.blank(events)
         await rewrite.reingest_files(person, [file for file in incomplete if await self._originals.has(file)])
+
+    async def _reattribute_files(self) -> None:
+        """Erase what was stored under the wrong author, and queue the affected files to be read again.
+
+        The lines of all other authors stay, and so do the person's corrections of what was learned from them.
+        """
+        rewrite = self._rewrite
+        person = self._person
+        rows = await rewrite.fetch_all("take_files_to_check", person=person)
+        files = [(sha256, FileAuthors.model_validate(speakers)) for sha256, speakers in rows]
+        answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
+
+        outdated: set[str] = set()
+        wrong: list[str] = []
+        changed_names: set[str] = set()
+        for sha256, before in files:
+            after = apply_answers(before, sha256, answers)
+            is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
+            if (is_changed or before.is_outdated) and await self._originals.has(sha256):
+                outdated.add(sha256)
+                changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
+                wrong += await _list_wrong_events(rewrite, person, sha256, before, after)
+
+        await _restore_replaced(rewrite, person, wrong)
+        await self._keep_restrictions(set(wrong))
+        await rewrite.blank(wrong)
+
+        for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
+            if speakers.names & changed_names and await self._originals.has(sha256):
+                outdated.add(sha256)
+        await rewrite.reingest_files(person, sorted(outdated))
 
     async def _keep_restrictions(self, erased: set[str]) -> None:
         """Journal how the person has restricted the entries that are about to be `erased`, given by ID."""

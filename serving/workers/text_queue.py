@@ -24,6 +24,7 @@ from actors.directory import TwinHandle
 from actors.profile.fold import ProfileFold
 from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
+from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.mentions import build_name_events
 from ingestion.events.statements import read_offline
@@ -132,6 +133,8 @@ class FileReader:
                 sources = [source.replace(ahead_of_history=is_ahead) for source in sources]
                 extraction = await read_offline(sources, author, self._history, self._fold_entries)
 
+        if extraction.doubts:
+            extraction = await self._ask_about_authors(texts, extraction)
         if extraction.cautions:
             for file in await self._queue.list_files([texts[-1].id]):
                 await self._adapters.documents.report_cautions(file, extraction.cautions)
@@ -147,6 +150,25 @@ class FileReader:
         texts = await self._load(failed)
         extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
         await self._commit(failed, texts, extraction, {text.id for text in texts})
+
+    async def _ask_about_authors(self, texts: Sequence[StoredText], extraction: Extraction) -> Extraction:
+        """Ask the person about the documents whose author the LLM is unsure of, and keep only those as doubts.
+
+        Where a format or the person has named the author already, there is nothing to ask, and they get a caution.
+        """
+        documents = self._adapters.documents
+        uid = self._author.uid
+        asked: dict[int, Sequence[str]] = {}
+        for index, names in extraction.doubts.items():
+            sha256 = texts[index].sha256
+            speakers = await documents.find_speakers(uid, sha256)
+            if speakers and texts[index].source.part and not speakers.is_answered:
+                await documents.ask_about_speakers(uid, sha256, add_doubt(speakers, names, self._author))
+                asked[index] = names
+
+        if len(asked) < len(extraction.doubts):
+            return extraction.replace(doubts=asked)
+        return extraction.replace(cautions=extraction.cautions - {"unclear_author"})
 
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
@@ -192,11 +214,12 @@ class FileReader:
         for file in await self._queue.list_files({text.id for text in texts}):
             by_upload[file.transaction_id].append(file)
 
+        unclear = {texts[index].sha256 for index in extraction.doubts}
         for files in by_upload.values():
             hashes = {file.sha256 for file in files}
             of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
             await self._commit_upload(
-                files, of_upload, extraction.names, failed, is_rereading=queued[0].state == "again"
+                files, of_upload, extraction.names, failed, unclear, is_rereading=queued[0].state == "again"
             )
 
     async def _commit_upload(
@@ -205,10 +228,14 @@ class FileReader:
         found: Mapping[StoredText, Sequence[ExtractedStatement]],
         names: Mapping[str, str],
         failed: Set[str],
+        unclear: Set[str],
         *,
         is_rereading: bool,
     ) -> None:
-        """Journal what was `found` in some files of one upload, merged with what the person has changed meanwhile."""
+        """Journal what was `found` in some files of one upload, merged with what the person has changed meanwhile.
+
+        The files whose author is `unclear`, named by SHA-256, are not shared: nobody has judged what is private there.
+        """
         adapters = self._adapters
         uid = self._author.uid
         now = adapters.clock.now()
@@ -218,6 +245,7 @@ class FileReader:
         may_share = project in await adapters.registry.get_memberships(uid)
         fields = {"person": self._author, "size": 0, "project": project if may_share else None}
         uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
+        uploads |= {sha256: uploads[sha256].replace(project=None) for sha256 in uploads.keys() & unclear}
         ids = {text.id for text in found}
         keys = await self._queue.list_keys(ids)
 

@@ -25,7 +25,7 @@ def answer_extraction(prompt: str, claims: Iterable[ScriptedClaim]) -> dict[str,
 class ScriptedExtraction:
     """A `ChatModel` that gives one answer, or raises one error, per request. After the last it finds nothing."""
 
-    def __init__(self, *answers: Sequence[object] | Exception) -> None:
+    def __init__(self, *answers: Sequence[object] | dict[str, object] | Exception) -> None:
         self._answers = iter(answers)
         self.prompts: list[str] = []
 
@@ -37,7 +37,7 @@ class ScriptedExtraction:
         self.prompts.append(messages[-1].content)
         if isinstance(answer := next(self._answers, ()), Exception):
             raise answer
-        return json.dumps({"statements": answer})
+        return json.dumps(answer if isinstance(answer, dict) else {"statements": answer})
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("extraction never streams")

@@ -6,17 +6,22 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from ingestion.extraction.prompts import CLAIMED_TEXT_CONTEXT
 from ingestion.pipeline import IngestionPipeline
-from memory.journal.uploads import FileKey, FileRecord
+from memory.journal.file_queries import ALL_MINE
+from memory.journal.text_queue import TextQueue
+from memory.journal.uploads import FileKey, FileRecord, NewFile
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated
-from parley.identity import project_address, twin_address
+from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import select_events
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.imports import drain, load_statements, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -120,3 +125,77 @@ async def test_a_newer_version_of_a_disowned_note_is_not_taken_as_theirs(harness
     await harness.upload(uid, "note.md", "I love tea.")
     assert await settle(harness, uid) == ["I love tea."]
     assert "I love jazz." in await answer(harness, uid, newer, "Me")
+
+
+ODD_CHAT = "[4 May 12:31] Ben: I love golf.\n[4 May 12:32] Storm: I love tea.\n[4 May 12:33] Ben: I know."
+TEA = claim("like", "love tea", "tea")
+
+
+async def read_with(harness: TwinHarness, uid: str, model: ScriptedExtraction) -> list[str]:
+    """Run the background work with an LLM, and return the keys of the person's statements."""
+    await make_eraser(harness).catch_up()
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+    for file in await list_files(harness, uid):
+        assert not (await pipeline.import_file(file)).again
+    await drain(harness, uid, model)
+    return sorted(statement.value.key for statement in await load_statements(harness, uid))
+
+
+async def upload_unclear(harness: TwinHarness, uid: str, text: str, project: str | None = None) -> FileRecord:
+    place = await receive(harness, uid, NewFile(f"{len(text)}.txt", "text/plain", text.encode()), project)
+    unsure = {"n": 1, "names": ["Ben", "Storm", "Invented"]}
+    await read_with(harness, uid, ScriptedExtraction({"statements": [], "unsure": [unsure]}))
+    return (await harness.adapters.documents.get_upload(place.upload)).files[0]
+
+
+@pytest.mark.parametrize(("name", "told"), [("Storm", "they are Storm"), (ALL_MINE, CLAIMED_TEXT_CONTEXT)])
+async def test_an_unsure_llm_asks_and_reads_again_with_the_answer(harness: TwinHarness, name: str, told: str) -> None:
+    uid = await harness.person(f"unsure-{len(name)}")
+    project = await harness.project(f"of-{uid}", uid)
+    documents = harness.adapters.documents
+    file = await upload_unclear(harness, uid, ODD_CHAT, project)
+    speakers = await documents.find_speakers(uid, file.sha256)
+    assert file.needs_answer
+    assert speakers
+    assert speakers.names == {"Ben", "Storm", ALL_MINE}
+    assert await list_shared(harness, project) == []
+
+    model = ScriptedExtraction({"statements": [TEA], "unsure": [{"n": 1}]})
+    await documents.save_speaker_answer(uid, file.sha256, [name])
+    assert await read_with(harness, uid, model) == ["preference:tea"]
+    assert told in model.prompts[0]
+    assert await list_shared(harness, project) != []
+
+    await documents.save_speaker_answer(uid, file.sha256, [])
+    assert await read_with(harness, uid, ScriptedExtraction([TEA])) == []
+
+
+async def test_a_chosen_name_settles_the_llms_next_doubt(harness: TwinHarness) -> None:
+    uid = await harness.person("regular")
+    file = await upload_unclear(harness, uid, ODD_CHAT)
+    await harness.adapters.documents.save_speaker_answer(uid, file.sha256, ["Storm"])
+    await read_with(harness, uid, ScriptedExtraction())
+
+    await upload_unclear(harness, uid, "[9 June 08:00] Ben: Music?\n[9 June 08:01] Storm: I love jazz.")
+    model = ScriptedExtraction([claim("like", "love jazz", "jazz")])
+    assert await read_with(harness, uid, model) == ["preference:jazz"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        ODD_CHAT,
+        "By Mia Kern\n\nI love tea.",
+        "Ben: Shall I book the bar?\nMe: I will think about it.\nBen: I can wait.\n\n# Later\n\nI love tea.",
+    ],
+    ids=["unknown chat", "byline", "below a chat"],
+)
+async def test_rereading_covers_what_the_layout_hid_offline(harness: TwinHarness, text: str) -> None:
+    uid = await harness.person(f"p{new_transaction()[-12:]}")
+    await harness.upload(uid, "note.txt", text)
+    assert await settle(harness, uid) == []
+
+    await TextQueue(harness.adapters.postgres, uid).move("offline", "again")
+    await harness.adapters.documents.leave_speakers_to_llm(uid)
+    assert await read_with(harness, uid, ScriptedExtraction([TEA])) == ["preference:tea"]
+    assert await harness.adapters.documents.measure_unjudged_files(uid) == {}

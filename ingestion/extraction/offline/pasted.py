@@ -6,6 +6,7 @@ An LLM decides these cases. The offline extractor records nothing from them, and
 import re
 
 from ingestion.extraction.attribution import refers_to_author
+from ingestion.extraction.bylines import shows_other_writer
 from ingestion.extraction.fields import is_field
 from ingestion.speakers.labels import is_about_others, is_person_name
 from parley.profile.extraction import Author, SourceText
@@ -18,11 +19,16 @@ _MAX_HEADING_WORDS = 6
 
 
 def find_unclear_start(source: SourceText, author: Author) -> int:
-    """Return the character from which a message to a twin or AI may be somebody else's pasted text, or its length.
+    """Return the character from which a text may be somebody else's, or its length.
 
-    The signs are prose below a request, prose beside a request that names another person, and their signature.
+    In a document, the signs are a byline and an unknown chat layout. In a message to a twin or AI, they are prose
+    below a request, prose beside a request that names another person, and their signature.
     """
     text = source.text
+    if source.is_unattributed or source.speaks_as:
+        return 0
+    if source.part and not source.is_claimed and shows_other_writer(text, author):
+        return 0
     if not (source.to_twin or source.to_assistant):
         return len(text)
     if (match := _LEAD_IN.match(text)) and not _is_own_heading(match["lead"].strip()):

@@ -31,7 +31,7 @@ from ingestion.parsers.chats.zoom import is_reaction, read_reply
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document, report_unnamed
 from ingestion.speakers.labels import Layout
-from ingestion.speakers.turns import TextTurn, find_turns, has_narrator, has_unknown_speakers
+from ingestion.speakers.turns import GENERATED_LAYOUTS, TextTurn, find_turns, has_narrator, has_unknown_speakers
 from parley.text.sentences import ByteOffsets
 from parley.text.temporal.written_dates import parse_leading_date
 
@@ -48,16 +48,23 @@ def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDoc
     """Give free text with several speakers one item per turn. Any other document is returned as it is.
 
     Text without a recognised speaker becomes an item without an author. In an unknown layout, that is all of it.
+    For an LLM, a text stays whole unless its layout leaves no doubt, because only the uploader's items are read.
 
     Raises:
         RejectedInputError: If there are too many turns, or none with words.
     """
     text = document.text
     is_free_text = document.source in _FREE_TEXT_SOURCES and all(item.kind == "page" for item in document.items)
-    if not is_free_text or is_thread(text):  # A forum's posts are told apart by `find_foreign_spans`.
+    if not is_free_text:
         return document
 
     turns = find_turns(text, options.names)
+    is_note = not any(page.author or page.key for page in document.items)  # Unlike a page from the web.
+    if options.has_llm and is_note and not _leaves_no_doubt(text, turns, options.names):
+        return document.replace(items=())
+    if is_thread(text):  # A forum's posts are told apart by `find_foreign_spans`.
+        return document
+
     check_message_limit(document.name, len(turns))
     if not turns or has_narrator(text, turns):
         if not has_unknown_speakers(text, options.names):
@@ -77,6 +84,18 @@ def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDoc
         joined = joined.replace(dated=document.dated, saved_at=document.saved_at, skipped=document.skipped)
         return joined.with_skipped(skipped)
     return report_unnamed(document.replace(source="transcript", items=items)).with_skipped(skipped)
+
+
+def _leaves_no_doubt(text: str, turns: Sequence[TextTurn], names: Sequence[str]) -> bool:
+    """Return whether a meeting program has named the speakers, or all words have one and the uploader is among them."""
+    labels = [turn.label for turn in turns if turn.label]
+    if any(label.layout in GENERATED_LAYOUTS or label.is_direct for label in labels):
+        return True
+
+    own_names = {form.casefold() for name in names for form in (name, name.partition(" ")[0])}
+    takes_part = any(label.name.casefold() in own_names for label in labels)
+    unattributed = "".join(text[turn.start : turn.end] for turn in turns if turn.label is None)
+    return takes_part and not any(map(str.isalpha, unattributed))
 
 
 def _build_items(

@@ -174,12 +174,6 @@ async def test_correct_extraction_is_kept_unchanged_with_its_sentence(
     assert text.encode()[found.start : found.end].decode() == found.statement.quote == sentence
 
 
-async def test_claims_from_other_peoples_words_are_left_out_without_a_repair() -> None:
-    text = source("> I love golf\n\n<!-- I love polo -->\n\nKarting is fun.")
-    foreign = [claim("like", f"love {thing}", thing) for thing in ("golf", "polo")]
-    assert list_values(await extract(text, *foreign, claim("like", "Karting", "karting"))) == [KARTING]
-
-
 @pytest.mark.parametrize(
     "times",
     [
@@ -260,7 +254,7 @@ def test_any_damaged_claim_is_accepted_or_rejected(
     case: tuple[str, ScriptedClaim, object], damage: ScriptedClaim
 ) -> None:
     sentence, answer, _ = case
-    batch = GroundedBatch([Segment(IndexedText(0, source(sentence), ANA), 0, len(sentence))], [], ZONE)
+    batch = GroundedBatch([Segment(IndexedText(0, source(sentence)), 0, len(sentence))], [], ZONE)
     with suppress(ValueError):
         batch.add_claims(parse_answer(json.dumps({"statements": [answer | damage]}), ExtractionResponse).statements)
         assert bool(batch.statements) != bool(batch.problems)
@@ -472,9 +466,9 @@ async def test_llm_cannot_end_an_undated_allergy_with_an_older_text() -> None:
 )
 async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
     post = source(text.format("I am allergic to peanuts."))
-    claims = claim("allergy", "allergic to peanuts", "peanut"), claim("like", "love sailing", "sailing", strength=1)
-    for found in (await extract(post, *claims), await build_extractor(None).extract([post], ANA)):
-        assert [statement.statement.quote.strip(".!") for statement in found.statements] == ["I love sailing"]
+    offline = await build_extractor(None).extract([post], ANA)
+    assert [found.statement.quote.strip(".!") for found in offline.statements] == ["I love sailing"]
+    assert list_values(await extract(post)) == [], "Code must not add the allergy that the LLM has left out."
 
 
 @pytest.mark.parametrize(
