@@ -18,6 +18,7 @@ from actors.profile.rereading import hide_successors
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
+from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
 from ingestion.events.secrecy import find_covered, list_stored_messages
 from ingestion.events.statements import is_understood
 from ingestion.events.stored_texts import StoredText, rebuild_texts
@@ -205,7 +206,12 @@ class VolatileTwin:
             sources.append(text.source.mark_imported(now).replace(file=file, is_description=is_description))
 
         profile = await self.twin.memory.profile()
-        extraction = await self._extractor.extract(sources, self.person, profile.current)
+        if self.model:
+            edits = await find_edits(texts, collect_earlier_versions(_link_namesakes(files, earlier), earlier))
+            extraction = await extract_changes(self._extractor, sources, edits, self.person, profile.current)
+        else:
+            extraction = await self._extractor.extract(sources, self.person, profile.current)
+
         found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
         for extracted in extraction.statements:
             found[extracted.source].append(extracted)
@@ -316,6 +322,12 @@ def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:
         for new in build_file_events(document, upload, load_tokenizer().offsets, deferred=True):
             by_key[new.key] = new
     return list(by_key.values())
+
+
+def _link_namesakes(files: Sequence[ParsedFile], earlier: Sequence[StoredEvent]) -> dict[str, str]:
+    """Map the SHA-256 of each file to that of the last one of its name among the `earlier` events, if there is one."""
+    latest = {document.name: document.sha256 for document in select_events(earlier, DocumentImported)}
+    return {upload.sha256: latest[upload.name] for _, upload in files if upload.name in latest}
 
 
 def _find_own_texts(events: Sequence[StoredEvent]) -> set[str]:

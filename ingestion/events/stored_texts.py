@@ -145,6 +145,14 @@ def rebuild_texts(events: Sequence[StoredEvent], ids: Set[str], claims: ClaimHis
     return [text for file in files.values() for text in file]
 
 
+def join_chunks(chunks: Sequence[StoredEvent[ChunkImported]]) -> bytes:
+    """Return the text of a document, with line breaks in place of the white space between its chunks."""
+    data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
+    for chunk in chunks:
+        data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
+    return bytes(data)
+
+
 def _rebuild_document(
     chunks: Sequence[StoredEvent[ChunkImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
@@ -152,13 +160,10 @@ def _rebuild_document(
 
     Each chunk is read as a part of the whole, which tells whose words it holds.
     """
-    data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
-    for chunk in chunks:
-        data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
-
+    data = join_chunks(chunks)
     wanted = [chunk for chunk in chunks if str(chunk.id) in ids]
     if chunks[0].event.is_calendar:
-        yield from _rebuild_notes(bytes(data), wanted, claims)
+        yield from _rebuild_notes(data, wanted, claims)
         return
 
     text = data.decode()

@@ -330,6 +330,16 @@ JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
 WHERE e.id = ANY(%(ids)s::uuid[]) ORDER BY f.sha256, f.transaction_id <> e.transaction_id, f.number;
 
+-- name: earlier_versions_of_files
+SELECT DISTINCT ON (newer) newer, earlier, queued.ids
+FROM unnest(%(files)s::text[]) AS newer,
+     LATERAL (SELECT payload ->> 'earlier' AS earlier FROM with_marks(ARRAY[%(stream)s::text || '/link/' || newer])
+              WHERE kind = 'files_linked' AND payload ->> 'sha256' = newer) link,
+     LATERAL (SELECT version FROM event WHERE stream = %(stream)s AND key = 'document:' || earlier LIMIT 1) document,
+     LATERAL (SELECT array_agg(id::text) AS ids, count(*) FILTER (WHERE state <> 'failed') AS untried
+              FROM text_queue WHERE person = %(person)s AND sha256 = earlier) queued
+ORDER BY newer, queued.untried, document.version DESC;
+
 -- name: remove_queued_texts
 DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);
 

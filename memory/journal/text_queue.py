@@ -8,6 +8,7 @@ from memory.jobs import NewJob, enqueue, expedite_job
 from memory.journal.uploads import FileKey
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.events.twin import PreferenceStated
+from parley.identity import twin_address
 from parley.journal import StoredEvent, select_events
 from parley.records import Value
 
@@ -159,6 +160,15 @@ class TextQueue:
     async def list_files(self, ids: Collection[str]) -> list[QueuedFile]:
         """List the files of these texts. A message has none, and neither has what was erased."""
         return await self._postgres.fetch_records(QueuedFile, "files_of_queued_texts", person=self._person, ids=[*ids])
+
+    async def find_earlier_versions(self, files: Collection[str]) -> tuple[dict[str, str], set[str]]:
+        """Return an earlier version of each file that has any, by SHA-256, and the IDs of their texts in the queue.
+
+        It is the latest of those that an LLM has read furthest.
+        """
+        values = {"person": self._person, "stream": twin_address(self._person), "files": [*files]}
+        rows = await self._postgres.fetch_all("earlier_versions_of_files", **values)
+        return {newer: earlier for newer, earlier, _ in rows}, {id for _, _, ids in rows for id in ids or ()}
 
     async def finish(
         self,

@@ -26,6 +26,7 @@ from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
+from ingestion.events.edits import EarlierVersion, collect_earlier_versions, extract_changes, find_edits
 from ingestion.events.mentions import build_name_events
 from ingestion.events.statements import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
@@ -125,7 +126,8 @@ class FileReader:
         with bind_scope(transaction=texts[-1].stored.transaction_id):
             if twin:
                 known = await twin.call(TwinMemory.list_adjusted_entries)
-                extraction = await self._extractor.extract(sources, author, known)
+                edits = await find_edits(texts, await self._load_earlier_versions(texts))
+                extraction = await extract_changes(self._extractor, sources, edits, author, known)
             else:
                 newest = max(source.written_at for source in sources)
                 is_bulk = any(text.is_bulk for text in texts)
@@ -179,6 +181,14 @@ class FileReader:
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return texts
+
+    async def _load_earlier_versions(self, texts: Sequence[StoredText]) -> dict[str, EarlierVersion]:
+        """Load the earlier versions of the documents that these texts are part of, by the SHA-256 of the newer."""
+        links, unread = await self._queue.find_earlier_versions({text.sha256 for text in texts if text.source.part})
+        if not links:
+            return {}
+        events = await self._history.read_files(links.values())
+        return collect_earlier_versions(links, [*events, *await self._history.read_rulings(events)], unread)
 
     def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
         """Yield each text as the extractor's input, with its project and a number for its file."""

@@ -415,6 +415,33 @@ async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, mo
     assert await ana.queue.has_waiting()
 
 
+@pytest.mark.parametrize("is_replaced", [False, True])
+async def test_an_edited_note_keeps_its_entries_without_the_earlier_upload(ana: Writer, is_replaced: bool) -> None:
+    adapters = ana.harness.adapters
+    first = await ana.upload("note", *FILLER, SUSHI)
+    await ana.drain()
+    second = await ana.upload("note", JAZZ, *FILLER, SUSHI)
+    earlier, newer = [(await ana.get_status(place)).sha256 for place in (first, second)]
+    if is_replaced:
+        store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
+        await store.answer(newer, earlier, new_transaction(), replaces=True)
+    await ana.drain()
+    assert [SUSHI in prompt for prompt in ana.model.prompts] == [True, False]
+
+    await ana.undo(first)
+    span = (await ana.find(SUSHI)).span
+    assert span
+    assert (await adapters.originals.read_text(newer))[span.start : span.end] == SUSHI.encode()
+
+
+async def test_an_edited_note_is_read_whole_if_its_earlier_version_was_not(ana: Writer) -> None:
+    await ana.upload("note", *FILLER, SUSHI)
+    await ana.queue.move("waiting", "skipped")
+    await ana.upload("note", JAZZ, *FILLER, SUSHI)
+    await ana.drain()
+    assert await ana.list_subjects() == ["bebop", "raw fish"]
+
+
 async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:
     post = await ana.append(WordsPosted(project=ana.project, text=SUSHI))
     place = await ana.upload("note", JAZZ)
