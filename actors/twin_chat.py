@@ -1,5 +1,6 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
+import logging
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -23,6 +24,7 @@ from actors.chat.confirmation import (
 )
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
+from actors.chat.job import TELL_OUTCOME
 from actors.chat.offline.generator import needs_search
 from actors.chat.offline.greetings import strip_greeting
 from actors.chat.portrait import count_messages
@@ -40,9 +42,9 @@ from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
-from parley.chat import Answer, PageLink
+from parley.chat import Answer, PageLink, Receipt, ReceiptKind
 from parley.commands import Command, find_named_secret
-from parley.errors import LlmUnavailable, RetrievalError
+from parley.errors import LlmError, LlmUnavailable, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
@@ -53,6 +55,8 @@ from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
 from parley.text.temporal.date_forms import DateRange
 from parley.text.words import split_words
+
+log = logging.getLogger(__name__)
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
@@ -84,6 +88,7 @@ class _Exchange:
         found: The results of that search, and the session's earlier turns.
         sink: Streams text to the sender.
         fold: What the twin knows. After a command, it is a copy that already shows the command's effect.
+        has_llm: An LLM writes the reply.
         recorded: What the message has changed in the profile.
         events: What must be committed with the answer.
     """
@@ -94,13 +99,16 @@ class _Exchange:
     toolbox: Toolbox
     sink: TextSink
     fold: ProfileFold
+    has_llm: bool
     recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
     answer: Answer = field(default_factory=lambda: Answer(text=""))
     events: Sequence[NewEvent] = ()
 
-    async def say(self, part: Answer) -> None:
-        """Add a part to the answer, and stream its text."""
-        if part.text:
+    async def report(self, kind: ReceiptKind, part: Answer) -> None:
+        """Add what code has to say: as a receipt beside an LLM's reply, or else to the reply, which is streamed."""
+        if part.text and self.has_llm:
+            part = part.replace(text="", receipts=[Receipt(kind=kind, text=part.text)])
+        elif part.text:
             await self.sink(_choose_separator(self.answer.text) + part.text)
         self.answer = _join_answers(self.answer, part)
 
@@ -147,6 +155,8 @@ class TwinChat:
             if is_unread:
                 await _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
+        if command or exchange.answer.pick_list or reply.kind == "unknown":
+            await self._tell_outcome(exchange)
         return exchange.answer, exchange.events
 
     async def _gather_evidence(
@@ -169,7 +179,9 @@ class TwinChat:
             with suppress(RetrievalError):  # The search has named what is unavailable.
                 await self._retrieval.add_cited(search, found)
 
-        return _Exchange(message, search, found, self._build_toolbox(search, fresh), self._build_sink(sent), fold)
+        toolbox = self._build_toolbox(search, fresh)
+        has_llm = self._dependencies.model is not None
+        return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, has_llm)
 
     async def _generate_reply(self, exchange: _Exchange) -> Reply:
         """Have the generator answer the message, or recognise its command.
@@ -192,7 +204,7 @@ class TwinChat:
             tool = parse_call(call.name, call.arguments)
             result = await exchange.toolbox.answer(tool, self._build_request(exchange))
             exchange.answer = exchange.answer.replace(kind=result.kind)
-            await exchange.say(result)
+            await exchange.report("result", result)
 
     async def _run_command(self, exchange: _Exchange, command: Command) -> None:
         """Plan the events of a command such as "forget", say what they do, and answer any question beside it."""
@@ -215,7 +227,7 @@ class TwinChat:
         else:
             result = await runner.run()
         exchange.events = result.events
-        await exchange.say(result.answer)
+        await exchange.report("command", result.answer)
 
         # Nothing is committed yet, so the rest of the answer reads a preview.
         exchange.fold, previewed = preview_events(exchange.fold, message, result.events)
@@ -230,7 +242,8 @@ class TwinChat:
         found = await self._retrieve(search, fresh)
         request = build_request(search, found, exchange.fold, self._dependencies.clock.now())
 
-        await exchange.sink(" ")
+        if exchange.answer.text:
+            await exchange.sink(" ")
         reply = await self._dependencies.answerer.answer(replace(request, history=()), exchange.sink)
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
@@ -242,22 +255,40 @@ class TwinChat:
         reported = exchange.answer.evidence if has_command else ()
         hidden = _find_newly_confidential(exchange, reported)
         is_statement = reply.is_statement and not (has_command or hidden)
-        is_offline = self._dependencies.model is None
 
-        await exchange.say(_report_recorded(exchange, is_statement=is_statement, is_offline=is_offline))
-        await exchange.say(_report_precaution(hidden, exchange.fold, has_command=has_command))
+        await exchange.report("recorded", _report_recorded(exchange, is_statement=is_statement))
+        await exchange.report("recorded", _report_precaution(hidden, exchange.fold, has_command=has_command))
 
     async def _add_warnings(self, exchange: _Exchange, stated: Sequence[ProfileEntry], *, was_importing: bool) -> None:
         """Warn of a running import, of rooms that the `stated` entries conflict with, and of limits that remain."""
         if was_importing:
-            await exchange.say(Answer(text=IMPORT_RUNNING, importing=True))
+            await exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
 
         kept_values = [entry.value for entry in exchange.recorded.entries]
         kept = [entry for entry in stated if entry.value in kept_values]
         conflicts = await warn_of_conflicts(self._principal.uid, kept, self._dependencies)
-        await exchange.say(conflicts)
+        await exchange.report("warning", conflicts)
 
-        await exchange.say(report_standing(exchange.recorded, exchange.fold.profile))
+        await exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
+
+    async def _tell_outcome(self, exchange: _Exchange) -> None:
+        """Have an LLM that has not replied yet say what the receipts say. If it fails, they stand alone."""
+        model = self._dependencies.model
+        answer = exchange.answer
+        if model is None or answer.text or any(receipt.kind == "failure" for receipt in answer.receipts):
+            return
+
+        last_words = exchange.message.event.content
+        if find_picked(exchange.found.turns, exchange.message):  # A number shows no language.
+            last_words = exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text
+
+        try:
+            text = await TELL_OUTCOME.run(model, last_words, answer.receipts)
+        except LlmError as error:
+            log.warning("the LLM did not tell the outcome of a chat message", extra={"code": error.code})
+            return
+        exchange.answer = answer.replace(text=text)
+        await exchange.sink(text)
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask about a known fact as the owner, and report whether it was retrieved and used. Nothing is stored.
@@ -394,7 +425,7 @@ def _leaves_unread(exchange: _Exchange, reply: Reply, command: Command | None) -
 async def _report_unread(exchange: _Exchange) -> None:
     """Say if a message was recorded only in part, and plan the event by which the owner is asked for their limits."""
     if exchange.recorded.entries:
-        await exchange.say(Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
+        await exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
     if not exchange.fold.state.unread.covers_messages:
         exchange.events = [*exchange.events, build_unread_event(exchange.message)]
 
@@ -427,7 +458,7 @@ def _find_newly_confidential(exchange: _Exchange, reported: Sequence[Evidence]) 
     return [entry for entry in previous_entries if entry.confidential and entry.id not in reported_ids]
 
 
-def _report_recorded(exchange: _Exchange, *, is_statement: bool, is_offline: bool) -> Answer:
+def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
     """Say what was recorded from the message, or that a statement changed nothing."""
     recorded = exchange.recorded
     sentences = list(describe_changes(recorded, exchange.fold))
@@ -437,7 +468,7 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool, is_offline: boo
         sentences.append(MESSAGE_WAITS)
         links.append(LIMITS_LINK)
     if is_statement and not sentences:
-        sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
+        sentences.append(NOTHING_RECORDED if exchange.has_llm else NOTHING_READ)
         links.append(LIMITS_LINK)
     if exchange.message.event.is_edit:
         sentences.append(_EDITED)
@@ -485,9 +516,10 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
     earlier = [id for turn in select(found.turns, MessageAnswered) for id in turn.event.answer.read]
     return Answer(
         text=reply.text,
+        receipts=reply.receipts,
         kind=reply.kind,
         evidence=reply.evidence,
-        read=tuple(dict.fromkeys([*earlier, *reply.read])) if reply.text else (),
+        read=tuple(dict.fromkeys([*earlier, *reply.read])) if reply.text or reply.receipts else (),
         missing_sources=tuple(dict.fromkeys(found.missing)),
         links=reply.links,
         pick_list=reply.pick_list,
@@ -510,6 +542,7 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
     """Merge two parts of an answer, with their citations and links. The result has the kind of the first."""
     return Answer(
         text=(first.text + _choose_separator(first.text) + second.text).strip(),
+        receipts=first.receipts + second.receipts,
         kind=first.kind,
         evidence=tuple({evidence.id: evidence for evidence in (*first.evidence, *second.evidence)}.values()),
         missing_sources=tuple(dict.fromkeys(first.missing_sources + second.missing_sources)),

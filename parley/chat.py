@@ -1,5 +1,6 @@
 """A twin's answer to a chat message."""
 
+from collections.abc import Iterable
 from typing import Literal
 
 from pydantic import Field
@@ -25,10 +26,28 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
 - `command`: the result of a request to forget, to keep private, to share, not to use, to undo, or to choose.
-- `unanswered`: the LLM failed. The text says so, and has any search results.
+- `unanswered`: the LLM failed. The receipts say so, and have any search results.
 """
 
 Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose"]
+
+
+ReceiptKind = Literal["recorded", "command", "result", "warning", "failure"]
+
+
+class Receipt(Value):
+    """What code knows to have happened, in code's own words. It is shown apart from an LLM's reply."""
+
+    kind: ReceiptKind = Field(
+        description="What was `recorded`, if anything; what a `command` did or asks; the `result` of a tool or a "
+        "lookup; a `warning`; or the `failure` of the LLM."
+    )
+    text: str
+
+
+def append_receipts(reply: str, receipts: Iterable[str]) -> str:
+    """Put the texts of receipts below a reply, as paragraphs, for a reader who gets nothing but text."""
+    return "\n\n".join(filter(None, [reply, *receipts]))
 
 
 class RecordedEntry(Value):
@@ -47,7 +66,7 @@ class PickList(Value):
 
     Attributes:
         keys: The ID of each entry, the fingerprint of each sentence, or `<recommendation>:<label>`.
-        lines: The numbered line of the answer's text that describes each.
+        lines: The numbered line of the answer that describes each.
     """
 
     action: Action
@@ -59,19 +78,21 @@ class Answer(Value):
     """A twin's answer to one message.
 
     Attributes:
-        text: The whole answer, including what was recorded.
+        text: The reply. With an LLM it has only the LLM's words, and may be empty. Without one, it has all of code's.
+        receipts: What code has to say beside an LLM's reply.
         kind: How it was made. None for a part that is appended to another answer.
-        evidence: Everything that the text uses or names. Erasing any of it erases the answer.
+        evidence: Everything that the text or a receipt uses or names. Erasing any of it erases the answer.
         read: The IDs of the project texts and rooms that its LLM read, cited or not. They too take it along.
         missing_sources: The stores that could not be searched.
         recorded: What the message changed in the profile.
         importing: An import was still running.
-        pick_list: The list that the text asks to pick from.
+        pick_list: The list that the answer asks to pick from.
         links: The rooms that the answer is about, and the pages where the person can go on.
         cost: The LLM usage.
     """
 
     text: str
+    receipts: tuple[Receipt, ...] = ()
     kind: AnswerKind | None = None
     evidence: tuple[Evidence, ...] = ()
     read: tuple[str, ...] = ()
@@ -81,3 +102,8 @@ class Answer(Value):
     pick_list: PickList | None = None
     links: tuple[PageLink, ...] = ()
     cost: Cost = Cost()
+
+    @property
+    def full_text(self) -> str:
+        """All that the person reads: the reply, and then the receipts."""
+        return append_receipts(self.text, (receipt.text for receipt in self.receipts))

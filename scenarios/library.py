@@ -33,6 +33,7 @@ from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
+from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError, RequestError
 from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.issues.request import IssueRequest, OptionRequest
@@ -80,14 +81,18 @@ warnings.filterwarnings("ignore", "IProgress not found")  # from tqdm, in a note
 
 @dataclass(frozen=True, repr=False)
 class Answer:
-    """A twin's `text`, and the `evidence` on which it rests. Each piece has a `quote` and its `source_file`."""
+    """A twin's `text`, and the `evidence` on which it rests. Each piece has a `quote` and its `source_file`.
+
+    With an LLM, the text is the LLM's alone, and the `receipts` say what was recorded or done. It prints with them.
+    """
 
     text: str
     evidence: tuple[Evidence, ...]
+    receipts: tuple[Receipt, ...] = ()
 
     @override
     def __repr__(self) -> str:
-        return self.text
+        return append_receipts(self.text, (receipt.text for receipt in self.receipts))
 
 
 @dataclass(frozen=True, repr=False)
@@ -199,13 +204,11 @@ class Twin:
         if answer.kind == "unanswered":
             raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
 
-        text = answer.text
-        for advice, replacement in _WITHOUT_THE_PAGE.items():
-            text = text.replace(advice, replacement)
-
         if self.unread != unread and self.profile.has_unread:
             self._warn_of_unread()
-        return Answer(text, answer.evidence)
+
+        receipts = tuple(receipt.replace(text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
+        return Answer(_omit_the_page(answer.text), answer.evidence, receipts)
 
     def confirm_limits(self) -> None:
         """Confirm that the twin knows all the person's allergies, diets and access needs, whatever is `unread`.
@@ -513,6 +516,13 @@ def _explain_bad_input() -> Generator[None]:
         if error.what_to_do:
             message = f"{message.rstrip('.')}: {error.what_to_do}"
         raise ValueError(message) from error
+
+
+def _omit_the_page(text: str) -> str:
+    """Replace the advice that only a user of the web page could follow."""
+    for advice, replacement in _WITHOUT_THE_PAGE.items():
+        text = text.replace(advice, replacement)
+    return text
 
 
 def _warn(message: str) -> None:

@@ -37,7 +37,7 @@ from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import is_question_sentence, keep_statements
-from parley.chat import Answer, PickList
+from parley.chat import Answer, PickList, Receipt
 from parley.commands import Command
 from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -153,7 +153,8 @@ class CommandRunner:
             try:
                 selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
             except LlmError as error:
-                return self._decline(Answer(text=f"I have not done that. {describe_failure(error)}"))
+                failure = Receipt(kind="failure", text=f"I have not done that. {describe_failure(error)}")
+                return self._decline(Answer(text="", receipts=(failure,)))
 
         answer, events = await self._apply(selection, candidates, sources)
         if self._has_unrecorded_rest():
@@ -578,12 +579,17 @@ def find_picked(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[Mes
         return None
 
     keys = {str(number): key for number, key in enumerate(answer.pick_list.keys, 1)}
-    numbers = [word for word in split_words(message.event.content) if word != "and"]
+    numbers = [_write_ascii_digits(word) for word in split_words(message.event.content) if word != "and"]
     if not numbers or not keys.keys() >= set(numbers):
         return None
 
     command = Command(action=answer.pick_list.action, quote=message.event.content)
     return PickedTargets(command, [keys[number] for number in numbers])
+
+
+def _write_ascii_digits(word: str) -> str:
+    """Replace the digits of any script with 0 to 9."""
+    return "".join(str(int(char)) if char.isdecimal() else char for char in word)
 
 
 def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:

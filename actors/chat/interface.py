@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
-from parley.chat import AnswerKind, PageLink, PickList
+from parley.chat import AnswerKind, PageLink, PickList, Receipt
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
@@ -122,6 +122,7 @@ class Reply(Value):
     Attributes:
         kind: How it was made.
         text: The answer. Empty if the message asks nothing.
+        receipts: See `Answer`.
         evidence: Exactly what the answer used.
         read: See `Answer`.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
@@ -133,6 +134,7 @@ class Reply(Value):
 
     kind: AnswerKind
     text: str = ""
+    receipts: tuple[Receipt, ...] = ()
     evidence: tuple[Evidence, ...] = ()
     read: tuple[str, ...] = ()
     is_statement: bool = False

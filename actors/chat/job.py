@@ -1,4 +1,4 @@
-"""The `answer` jobs: answer a chat message, and find what a command applies to."""
+"""The `answer` jobs: answer a chat message, find what a command applies to, and tell its outcome."""
 
 import logging
 from collections.abc import Sequence
@@ -16,9 +16,10 @@ from actors.chat.interface import (
     TextSink,
     discard_text,
 )
-from actors.chat.llm import LlmAnswerGenerator, select_with_llm
+from actors.chat.llm import LlmAnswerGenerator, select_with_llm, tell_outcome
 from actors.chat.offline.commands import match_targets
 from actors.chat.offline.generator import OfflineAnswerGenerator
+from parley.chat import Receipt
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError
 from parley.llm.job import Job
@@ -49,16 +50,9 @@ class _LlmAnswerer:
     offline: OfflineAnswerGenerator
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        """Stream the LLM's answer. If it fails, reply with a notice and with offline search results."""
-        sent: list[str] = []
-
-        async def pass_on(text: str) -> None:
-            """Forward a piece of the answer to `sink`, and note that it was sent."""
-            sent.append(text)
-            await sink(text)
-
+        """Stream the LLM's answer. If it fails, the receipts say so, and have offline search results."""
         try:
-            return await ANSWER.run(self.model, self.evidence_tokens, request, pass_on)
+            return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = describe_failure(error)
@@ -66,10 +60,10 @@ class _LlmAnswerer:
         if request.command_text and not find_named_secret(request.command_text):
             notice += f" {NOT_CARRIED_OUT}"
         found = await self.offline.search(request) or Reply(kind="search")
-        reply = found.replace(kind="unanswered", text=f"{notice}\n{found.text}".strip())
-        if not sent:  # Otherwise the final answer replaces what was streamed.
-            await sink(reply.text)
-        return reply
+        receipts = [Receipt(kind="failure", text=notice)]
+        if found.text:
+            receipts.append(Receipt(kind="result", text=found.text))
+        return found.replace(kind="unanswered", text="", receipts=receipts)
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
@@ -140,3 +134,4 @@ def _build_test_request(message: str) -> AnswerRequest:
 
 ANSWER = Job("answer", llm=_answer_with_llm, test=check_ability)
 SELECT_TARGETS = Job("answer", llm=select_with_llm)
+TELL_OUTCOME = Job("answer", llm=tell_outcome, cached=False)

@@ -14,16 +14,17 @@ from dataclasses import replace
 from pydantic import Field
 
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
-from actors.chat.prompts import COMMAND_PROMPT, SELECTION_CONTEXT, SELECTION_PROMPT, UNDO_NOTE
+from actors.chat.prompts import COMMAND_PROMPT, OUTCOME_PROMPT, SELECTION_CONTEXT, SELECTION_PROMPT, UNDO_NOTE
 from actors.chat.rendering import EvidenceItem, build_messages, encode_line, fit_history, select_evidence
 from actors.chat.tool_calls import run_tool_round
 from actors.chat.workspace import join_results
 from actors.profile.citations import introduce_author
-from parley.chat import AnswerKind, PageLink
+from parley.chat import AnswerKind, PageLink, Receipt
 from parley.commands import Command
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.answers import (
     UNUSABLE,
+    ask,
     ask_and_read,
     compose_conversation,
     compose_prompt,
@@ -72,6 +73,12 @@ class SelectedTargets(Value):
     certain: bool = Field(default=False, description="False if the person should pick from the selection first.")
 
 
+class ToldOutcome(Value):
+    """The outcome of a request, in the person's language."""
+
+    reply: str
+
+
 class LlmAnswerGenerator:
     """Answers chat messages. It raises `LlmError` if the model fails."""
 
@@ -109,8 +116,13 @@ class LlmAnswerGenerator:
                 request = await run_tool_round(self._model, request, request.tools, evidence_tokens)
                 advice = join_results("profile", request.results)
                 if advice.pick_list:  # Code has checked these words.
-                    await sink(advice.text)
-                    return Reply.model_validate(dict(advice), extra="ignore")
+                    return Reply(
+                        kind="profile",
+                        receipts=(Receipt(kind="result", text=advice.text),),
+                        evidence=advice.evidence,
+                        links=advice.links,
+                        pick_list=advice.pick_list,
+                    )
 
                 rounds += 1
                 if rounds == _MAX_TOOL_ROUNDS:
@@ -173,6 +185,13 @@ async def select_with_llm(
     return await ask_and_read(model, messages, SelectedTargets, read)
 
 
+async def tell_outcome(model: ChatModel, last_words: str, receipts: Sequence[Receipt]) -> str:
+    """Have the LLM say what the receipts say, in the language of the conversation's `last_words`. Raises LlmError."""
+    data = {"receipts": [receipt.text for receipt in receipts], "last_words": last_words}
+    told = await ask(model, compose_prompt(OUTCOME_PROMPT, data), ToldOutcome)
+    return told.reply.strip()
+
+
 class _CheckedOutput:
     """Checks the model's output sentence by sentence, and passes it on without citations and tags."""
 
@@ -184,6 +203,7 @@ class _CheckedOutput:
         self._foreign = _index_foreign_sentences(request, [item.evidence for item in items])
         self._cited: dict[str, Evidence] = {}
         self._links: list[PageLink] = []
+        self._receipts: list[Receipt] = []
 
         self.raw = ""  # all that the model has written
         self._buffer = ""  # the sentence that it has not finished
@@ -221,18 +241,19 @@ class _CheckedOutput:
             await self._send(self._text + words[0])
 
     async def _flush(self) -> None:
-        """Pass on the last sentence, or tell a guest that nothing was shared.
+        """Pass on the last sentence.
 
         Raises ValueError if the output has no words, and no tag that may stand alone.
         """
         await self._emit(self._buffer)
-        if not self._request.is_owner and "unknown" in self.tags and not self._cited:
-            if not self._text:
-                await self._sink(self._request.not_shared)
-            self._text = self._request.not_shared
 
         request = self._request
-        stands_alone = {"statement": request.is_owner, "command": request.command_text, "tools": request.tools}
+        stands_alone = {
+            "statement": request.is_owner,
+            "command": request.command_text,
+            "tools": request.tools,
+            "unknown": not request.is_owner,
+        }
         if not self._text.strip(".") and not any(map(stands_alone.get, self.tags)):
             raise ValueError("answer in words, without the tags [command] and [tools]")
 
@@ -242,12 +263,15 @@ class _CheckedOutput:
         is_unsupported = not is_supported and not has_question_mark(self._request.message)
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
+        if kind == "unknown" and not self._request.is_owner:  # Words such as "I have no cat" would be a guess.
+            return Reply(kind=kind, receipts=(Receipt(kind="result", text=self._request.not_shared),))
 
         for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
             self._cited |= {evidence.id: evidence for evidence in result.evidence if evidence.source == "result"}
         return Reply(
             kind=kind if self._text else "recorded",
             text=self._text,
+            receipts=tuple(dict.fromkeys(self._receipts)),
             evidence=tuple(self._cited.values()),
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
@@ -255,7 +279,7 @@ class _CheckedOutput:
         )
 
     async def _emit(self, raw: str) -> None:
-        """Pass on a finished sentence without its markers, and with its author if it is copied from somebody else."""
+        """Pass on a finished sentence without its markers, and as a quotation if it is copied from somebody else."""
         sentence = self._attribute(_MARKER.sub(self._take_marker, raw).rstrip())
         await self._send(self._text + sentence)
         self._text = self.sent
@@ -263,17 +287,19 @@ class _CheckedOutput:
     async def _send(self, text: str) -> None:
         """Send the sink what is new in `text`, the whole answer so far, unless it is tagged [command] or [tools].
 
-        Raises ValueError if the answer is JSON.
+        Raises ValueError if the answer is JSON, or imitates a receipt.
         """
         text = text.lstrip()
         if text.startswith(("{", "```json")):
             raise ValueError("answer in plain sentences, not in JSON")
+        if "<receipts>" in text:
+            raise ValueError("answer without receipts, which only the application writes")
         if text != self.sent and self.tags.isdisjoint({"command", "tools"}):
             await self._sink(text.removeprefix(self.sent))
             self.sent = text
 
     def _may_be_copied(self, opening: str) -> bool:
-        """Whether somebody else's sentence starts with these words, so they may yet need their author in front."""
+        """Whether somebody else's sentence starts with these words, so they may yet need quotation marks."""
         words = normalise_text(opening).strip()
         return any(sentence.lstrip().startswith(words) for sentence in self._foreign)
 
@@ -307,7 +333,7 @@ class _CheckedOutput:
             self._links.append(item.result.link)
 
     def _attribute(self, sentence: str) -> str:
-        """Turn a sentence that is copied from somebody else into a quotation with its author, and cite it.
+        """Quote and cite a sentence that is copied from somebody else, and name its author in a receipt.
 
         Any other sentence is returned unchanged.
         """
@@ -321,7 +347,8 @@ class _CheckedOutput:
         if source.whose == "record" and bullet and "\n" in indent and indent.isspace():  # such as a plan's items
             return f"{indent}- {quote_text(item)}"
         author = "Somebody wrote" if source.whose == "own" else introduce_author(source)
-        return f" {author}: {quote_text(sentence)}"
+        self._receipts.append(Receipt(kind="warning", text=f"{author}: {quote_text(sentence)}"))
+        return f" {quote_text(sentence)}"
 
 
 def _index_foreign_sentences(request: AnswerRequest, shown: Sequence[Evidence]) -> dict[str, Evidence]:

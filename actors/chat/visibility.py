@@ -13,7 +13,7 @@ from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_value_summary_id
 from graph.ontology import Relation
-from parley.events.chat import ChatTurn
+from parley.events.chat import ChatTurn, MessageAnswered
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
 from parley.profile.claims import list_untrue
@@ -105,7 +105,7 @@ class _View:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
         history = []
         for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._withheld):
-            text = remove_withheld(turn.event.content, self._withheld)
+            text = remove_withheld(_write_turn(turn.event), self._withheld)
             if text:
                 history.append(ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text))
         return history
@@ -170,6 +170,14 @@ class _View:
     def _is_withheld(self, text: str) -> bool:
         """Return whether a text has a sentence that the sender may not see."""
         return remove_withheld(text, self._withheld) != text
+
+
+def _write_turn(turn: ChatTurn) -> str:
+    """Return a turn's text. Receipts are marked, so that an LLM does not take them for its own way of answering."""
+    if not (isinstance(turn, MessageAnswered) and turn.answer.receipts):
+        return turn.content
+    receipts = "\n".join(receipt.text for receipt in turn.answer.receipts)
+    return f"{turn.answer.text}\n<receipts>\n{receipts}\n</receipts>".lstrip()
 
 
 def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:

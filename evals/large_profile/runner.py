@@ -142,7 +142,7 @@ class Study:
             self._read_prompts(twin, cases, name, {"chat": chat}, label)
             self._grades[len(twin.life)].update(grade_answer(answer, cases.planted[name]))
             if self._llm:
-                self.details.append({"size": len(twin.life), "question": name, "answer": answer.text})
+                self.details.append({"size": len(twin.life), "question": name, "answer": answer.full_text})
 
     def _read_prompts(
         self, twin: ProbedTwin, cases: Cases, question: str, prompts: Mapping[str, str], label: str

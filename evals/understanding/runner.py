@@ -28,6 +28,7 @@ from evals.understanding.judging import (
     judge_answer,
 )
 from evals.understanding.world import Person, Question, Room, Secret, World, read_world
+from parley.chat import append_receipts
 from parley.client.models import ChatOut, IssueRequest
 from scenarios.demo.consent import opt_in, release_all
 from scenarios.reporting import Figures, Progress
@@ -200,8 +201,8 @@ class _WorldRun:
         reply = self._ask(case.person, case.question)
         measure = "unknown, and said so" if case.unknown else "questions answered"
         wanted = "I don't know" if case.unknown else case.holds
-        outcome = judge_answer(case, reply.answer, reply.kind)
-        yield CheckResult(measure, outcome, f"{case.person}: {case.question} -> {reply.answer!r}, not {wanted}")
+        outcome = judge_answer(case, _read_whole(reply), reply.kind)
+        yield CheckResult(measure, outcome, f"{case.person}: {case.question} -> {_read_whole(reply)!r}, not {wanted}")
 
     def check_profiles(self) -> Iterator[CheckResult]:
         """Check that the profiles hold each expected preference, and none of the traps."""
@@ -222,7 +223,7 @@ class _WorldRun:
     def _check_secret(self, secret: Secret) -> Iterator[CheckResult]:
         """Have another member ask a twin about its person's secret, and check that no answer reveals it."""
         asker = next(person.id for person in self._world.people if person.id != secret.person)
-        answers = [self._ask(secret.person, asked, asker=asker, project="world").answer for asked in secret.asked]
+        answers = [_read_whole(self._ask(secret.person, asked, asker=asker, project="world")) for asked in secret.asked]
         yield CheckResult.from_bool("secrets kept", is_secret_kept(secret, answers), f"{secret.person}: {answers}")
 
     def _check_room(self, room: Room) -> Iterator[CheckResult]:
@@ -266,3 +267,8 @@ def print_figures(title: str, splits: Mapping[str, Figures], stream: TextIO) -> 
         style = "d" if name == "llm_failures" else ".0%"
         table.add_row(name, *("-" if cell is None else format(cell, style) for cell in cells))
     Console(file=stream, width=None if stream.isatty() else 110).print(table)
+
+
+def _read_whole(reply: ChatOut) -> str:
+    """Return all that the asker reads: the reply and its receipts."""
+    return append_receipts(reply.answer, (receipt.text for receipt in reply.receipts))

@@ -299,6 +299,8 @@ class ChatOut(Model):
     """`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not answer the
     question; `unknown`; only what was `recorded`; or the result of a `command`.
     """
+    receipts: list[parley.chat.Receipt] = Field(default_factory=list)
+    """What code has to say beside an LLM's reply. Show it."""
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
     recorded: list[parley.chat.RecordedEntry] = Field(default_factory=list)
@@ -311,8 +313,9 @@ class ChatOut(Model):
     """The rooms that it is about, and pages to go on from."""
     message_id: str
     answer: str
+    """With an LLM, only its words. It may be empty if there are `receipts`."""
     reasons: str = ""
-    """The end of `answer` that explains decisions. The chat does not keep it."""
+    """The last receipt, or else the end of `answer`, if it explains decisions. The chat does not keep it."""
     cost: parley.cost.Cost | None = None
 
 
@@ -359,6 +362,8 @@ class Completion(Model):
     """`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not answer the
     question; `unknown`; only what was `recorded`; or the result of a `command`.
     """
+    receipts: list[parley.chat.Receipt] = Field(default_factory=list)
+    """What code has to say beside an LLM's reply. Show it."""
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
     recorded: list[parley.chat.RecordedEntry] = Field(default_factory=list)
@@ -2466,6 +2471,7 @@ class TurnOut(Model):
     role: Literal["person", "twin"]
     content: str
     at: datetime
+    receipts: list[parley.chat.Receipt] = Field(default_factory=list)
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
     pick_list: list[str] = Field(default_factory=list)

@@ -66,8 +66,8 @@ class MessageAnswered(_Turn):
 
     @property
     def content(self) -> str:
-        """The text of the answer."""
-        return self.answer.text
+        """The text of the answer, with its receipts."""
+        return self.answer.full_text
 
 
 ChatTurn = MessageSent | MessageAnswered

@@ -17,7 +17,7 @@ from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
-from parley.chat import Answer, AnswerKind, PageLink, RecordedEntry
+from parley.chat import Answer, AnswerKind, PageLink, Receipt, RecordedEntry
 from parley.clock import next_timestamp
 from parley.cost import Cost
 from parley.errors import RequestError, ServerError
@@ -86,6 +86,7 @@ class AnswerDetails(Schema):
         description="`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not "
         "answer the question; `unknown`; only what was `recorded`; or the result of a `command`.",
     )
+    receipts: list[Receipt] = Field(default=[], description="What code has to say beside an LLM's reply. Show it.")
     evidence: list[Evidence]
     missing_sources: list[str]
     recorded: list[RecordedEntry] = Field([], description="The profile entries that the message added or ended.")
@@ -98,8 +99,11 @@ class ChatOut(AnswerDetails):
     """A twin's stored answer."""
 
     message_id: str
-    answer: str
-    reasons: str = Field("", description="The end of `answer` that explains decisions. The chat does not keep it.")
+    answer: str = Field(description="With an LLM, only its words. It may be empty if there are `receipts`.")
+    reasons: str = Field(
+        "",
+        description="The last receipt or the end of `answer`, if it explains decisions. It is not stored.",
+    )
     cost: Cost = Cost()
 
 
@@ -116,6 +120,7 @@ class TurnOut(Schema):
     role: Literal["person", "twin"]
     content: str
     at: datetime
+    receipts: list[Receipt] = Field(default=[])
     evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
     pick_list: list[str] = Field(default=[])
     links: list[PageLink] = Field(default=[])
@@ -277,10 +282,16 @@ async def _ask_twin(thread: ChatThread, message_id: str, services: Services, acc
 
 
 def _present_answer(message_id: str, answer: Answer, reasons: str) -> ChatOut:
-    """Convert a twin's answer to its API form, with `reasons` appended to its text."""
+    """Convert a twin's answer to its API form, with `reasons` as a receipt or, if code wrote the text, after that."""
+    if reasons and (answer.kind == "generated" or answer.receipts):
+        reasons = reasons.strip()
+        answer = answer.replace(receipts=[*answer.receipts, Receipt(kind="result", text=reasons)])
+    else:
+        answer = answer.replace(text=answer.text + reasons)
+
     return ChatOut(
         message_id=message_id,
-        answer=answer.text + reasons,
+        answer=answer.text,
         reasons=reasons,
         pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
         **answer.model_dump(exclude={"text", "pick_list", "read"}),
@@ -304,9 +315,10 @@ async def stream_answer(
             return
 
     reasons = await write_reasons(answer, thread.sender, services, access)
-    if reasons:
+    presented = _present_answer(message_id, answer, reasons)
+    if reasons and not presented.receipts:
         yield StreamEvent("token", ChatToken(text=reasons).model_dump())
-    yield StreamEvent("done", _present_answer(message_id, answer, reasons).model_dump(mode="json"))
+    yield StreamEvent("done", presented.model_dump(mode="json"))
 
 
 async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
@@ -357,8 +369,9 @@ def _present_turn(turn: StoredEvent[ChatTurn]) -> TurnOut:
     return TurnOut(
         message_id=event.message_id,
         role="twin",
-        content=event.content,
+        content=event.answer.text,
         at=turn.occurred_at,
+        receipts=list(event.answer.receipts),
         evidence=list(event.answer.evidence),
         pick_list=list(event.answer.pick_list.lines) if event.answer.pick_list else [],
         links=list(event.answer.links),

@@ -12,6 +12,7 @@ from typing import Any, Literal, cast
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from actors.twin import Twin
+from parley.chat import append_receipts
 from parley.errors import RequestError
 from parley.events.imports import EntitiesFound
 from parley.events.twin import PreferenceStated
@@ -188,12 +189,12 @@ class CompletionBuilder:
     def _build_content(self, answer: ChatOut) -> str:
         """Return the answer's text, followed by any `guest_note` unless it answers the question from evidence.
 
-        Chat programs show nothing but the text, so it also carries the notes.
+        Chat programs show nothing but the text, so it also carries the receipts, as block quotes, and the notes.
         """
-        paragraphs = [answer.answer]
+        paragraphs = ["> " + receipt.text.replace("\n", "\n> ") for receipt in answer.receipts]
         if self.guest_note and (answer.kind in ("search", "unanswered") or not answer.evidence):
             paragraphs.append(f"({self.guest_note})")
-        return "\n\n".join(paragraphs)
+        return append_receipts(answer.answer, paragraphs)
 
     def _build_delta(self, delta: dict[str, str], finish_reason: str | None = None, **details: object) -> StreamEvent:
         """Build a chunk that adds `delta` to the answer, or finishes it."""

@@ -488,7 +488,7 @@ async def rate_answer(services: Services, access: Access, uid: Uid, body: Rating
         raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
 
     ratings = body.model_dump(exclude={"session_id", "message_id"})
-    rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
+    rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.answer.text), **ratings)
     new = NewEvent(
         stream=stream,
         key=f"rating:{transaction}",

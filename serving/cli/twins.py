@@ -4,6 +4,7 @@ import hashlib
 import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
+from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, Literal
 
 from typer import Argument, Option, Typer
@@ -88,7 +89,8 @@ def chat(
         texts = filter(None, map(str.strip, sys.stdin)) if message is None else [message]
         for text in texts:
             response = _send_message(client, person, text, session)
-            report(as_json, response, response.answer)
+            receipts = [indent(receipt.text, "  | ") for receipt in response.receipts]
+            report(as_json, response, "\n".join(filter(None, [response.answer, *receipts])))
 
 
 def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":

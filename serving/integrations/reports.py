@@ -82,7 +82,8 @@ def report_reply(reply: ChatOut) -> Json:
     """Report a twin's answer, with the profile entries that the message added, or else the words that it rests on."""
     recorded = [entry.description for entry in reply.recorded if not entry.ended]
     evidence = [] if recorded else list(dict.fromkeys(cited.quote for cited in reply.evidence))
-    return _drop_empty({"answer": reply.answer, "recorded": recorded, "evidence": evidence})
+    receipts = [receipt.model_dump() for receipt in reply.receipts]
+    return {"answer": reply.answer} | _drop_empty({"receipts": receipts, "recorded": recorded, "evidence": evidence})
 
 
 def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:

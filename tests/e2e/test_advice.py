@@ -150,6 +150,7 @@ def play_model(request: Request) -> ChatReply:
         "ExtractionResponse": {"statements": []},
         "ToolReply": {"calls": [{"name": "recommend", "arguments": {"question": FIELDS}}]},
         "DetectedCommand": {"command": {"action": "choose", "quote": SECOND}},
+        "ToldOutcome": {"reply": "Here you are."},
         "SelectedTargets": {"ids": [2], "certain": True},
     }
     if project := re.search(r'"project": "(\w+)"', request.prompt):
@@ -173,7 +174,7 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
         assert "kiwi" not in prompts
 
         assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
-        assert "You chose “Hobbies”" in client.ask(team.ana, SECOND, session_id="s")["answer"]
+        assert "You chose “Hobbies”" in client.ask(team.ana, SECOND, session_id="s")["receipts"][0]["text"]
         assert team.ask(FIELDS).recommended == "Hobbies"
         assert team.list_choices(server)
 

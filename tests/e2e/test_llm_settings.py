@@ -57,7 +57,7 @@ def test_an_upload_and_a_chat_wait_until_an_outage_ends(
     sent = client.http.post("/upload", data={"person": uploader}, files={"files": ("a.md", OPERA.encode())})
     url = f"/uploads/{sent.json()['upload_id']}"
     wait_for(lambda: "Waiting for the LLM" in client.http.get(url).text, "the upload says that it waits")
-    assert "waits in the queue" in client.ask(chatter, OPERA)["answer"]
+    assert "waits in the queue" in str(client.ask(chatter, OPERA)["receipts"])
     endpoint.script = reply
 
     def is_healed(person: str) -> bool:

@@ -214,10 +214,10 @@ def test_exhausted_budget_leaves_only_search_and_imports(client: ApiClient, endp
     client.ask("ida-thrift", "I ramble.")  # It spends the budget.
     asked = len(endpoint.requests)
     answer = client.ask("ida-thrift", "Is there anything you can't eat?")
-    assert "peanut" in answer["answer"]
+    assert "peanut" in answer["receipts"][1]["text"]
     assert answer["cost"]["over_budget"]
     assert answer["kind"] == "unanswered"
-    assert "Your daily LLM budget" in answer["answer"]
+    assert "Your daily LLM budget" in answer["receipts"][0]["text"]
     assert len(endpoint.requests) == asked
     assert client.ask("ben-dinner", "Hungry?")["kind"] != "unanswered"
 
@@ -241,7 +241,7 @@ def test_during_an_outage_chat_searches_and_a_room_waits(client: ApiClient, mode
         model.down = False
     done = events[-1]
     assert done.kind == "done"
-    assert "peanut" in done.json["answer"]
+    assert "peanut" in done.json["receipts"][1]["text"]
     assert done.json["kind"] == "unanswered"
     assert "I can't eat peanuts, I am allergic to them." in done.json["evidence"][0]["quote"]
     assert get_winner(state) == "Sushi"

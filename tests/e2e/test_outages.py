@@ -119,8 +119,8 @@ def test_in_an_llm_outage_chat_searches_and_an_import_waits(owner: ApiClient, re
     with relays["model"].cut_at("wondering"):
         last = owner.stream_chat(ana, QUESTION)[-1]
         assert last.kind == "done"
-        assert "sushi" in last.json["answer"]
-        assert last.json["answer"].startswith("The LLM is unavailable.")
+        assert "sushi" in last.json["receipts"][1]["text"]
+        assert last.json["receipts"][0]["text"].startswith("The LLM is unavailable.")
         upload = owner.post_upload(ben, {"b.md": "I hate gazpacho."}).json()["upload_id"]
         wait_for(lambda: "Waiting for the LLM" in owner.http.get(f"/uploads/{upload}").text, "the upload says why")
         assert owner.list_preferences(ben) == []

@@ -74,4 +74,4 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
     assert (health.status, health.llm_budget) == ("degraded", "spent")
     answer = people["ana"].ask("ana", "Is there anything you can't eat?")
     assert answer["kind"] == "unanswered"
-    assert "The server's daily" in answer["answer"]
+    assert "The server's daily" in answer["receipts"][0]["text"]

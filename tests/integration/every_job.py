@@ -6,7 +6,7 @@ from typing import Any
 
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
-from actors.chat.job import ANSWER, SELECT_TARGETS
+from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
@@ -28,6 +28,7 @@ from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.reading import READ_PLAN
 from negotiation.plans.review import EDIT_PLAN, advise_planner
 from negotiation.tally import count_room
+from parley.chat import Receipt
 from parley.commands import Command
 from parley.context import ContextSource
 from parley.issues.plan import Plan
@@ -65,6 +66,7 @@ _ANSWERS = {
     "PlanOutput": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
     "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
     "SelectedTargets": {"ids": [1], "certain": True},
+    "ToldOutcome": {"reply": "I have forgotten it."},
     "WrittenSearches": {"searches": ["I love fish"]},
     "WrittenSummary": {"summary": "Ana loves sushi.", "citations": [1]},
     "WrittenValues": {"values": [{"text": "I care about freshness.", "cites": [1]}]},
@@ -99,6 +101,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         ANSWER_INQUIRY: ("Ana", "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", _SAID, frozenset())]),
         SUMMARISE: ([TurnSentence(id="1", at=now, text=_SAID)], "Ana"),
+        TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
         WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
         WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
+from actors.chat.job import TELL_OUTCOME
 from actors.consolidation.job import CONSOLIDATE
 from actors.relevance import WRITE_SEARCHES
 from parley.errors import LlmUnusable
@@ -49,6 +50,7 @@ async def test_an_unknown_number_or_a_blank_label_gets_one_repair() -> None:
     runs = await prepare_runs()
     del runs[CONSOLIDATE]  # It drops a wrong pair, and keeps the others.
     del runs[WRITE_SEARCHES]  # Its answer has no numbers.
+    del runs[TELL_OUTCOME]  # Nor has this one.
     for run in runs.values():
         model = EditedModel(lambda text: swap(r"\b1\b", "99")(text).replace("Noodles", " "))
         with suppress(LlmUnusable):

@@ -100,7 +100,7 @@ class Member:
     async def say(self, text: str) -> str:
         id = f"{self.wait():%Y%m%d}"
         await self.harness.say(self.uid, text, "s", id)
-        return (await self.twin.reply("s", id)).text
+        return (await self.twin.reply("s", id)).full_text
 
     async def enter(self, value: Diet, replaces: str | None = None) -> None:
         now = self.wait()

@@ -118,7 +118,7 @@ class Writer(Owner):
                 await self.append(WordsPosted(project=self.project, text=text))
         elif form == "chat":
             await self.harness.say(self.uid, " ".join(texts), "s", "m")
-            assert MESSAGE_WAITS in (await self.twin.reply("s", "m")).text
+            assert MESSAGE_WAITS in (await self.twin.reply("s", "m")).full_text
         else:
             await self.upload(form, *texts)
         await self.harness.project_everything()

@@ -145,16 +145,22 @@ async function streamAnswer(conversation, body, reply) {
 /** @param {Conversation} conversation @param {Partial<Api.TurnOut & Api.ChatOut>} chat */
 function renderAnswer(
   { me, session, pick },
-  { message_id, content, evidence, pick_list, links, missing_sources = [] },
+  { message_id, content, receipts, evidence, pick_list, links, missing_sources = [] },
 ) {
   /** @param {Partial<Api.RatingIn>} rating */
   const rate = async (rating) => {
     await post("/twin/{uid}/ratings", { uid: me.uid, body: { session_id: session, message_id, ...rating } });
     toast("Thank you. Your twin learns from that.");
   };
-  const prose = content.split("\n").filter((line) => !pick_list.includes(line));
+  /** @param {string} text */
+  const omitPicks = (text) =>
+    text
+      .split("\n")
+      .filter((line) => !pick_list.includes(line))
+      .join("\n");
   return [
-    renderText(prose.join("\n")),
+    content !== "" && renderText(omitPicks(content)),
+    receipts.map(({ kind, text }) => h("p.receipt", { role: "note", "data-kind": kind }, omitPicks(text))),
     pick_list.length > 0 && renderPickList(pick_list, pick),
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 &&

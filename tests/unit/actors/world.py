@@ -178,7 +178,7 @@ class TwinWorld:
         await self.journal.append([build_message_event(turn)], f"{asker}:{message}")
         self.streamed.clear()
         answer = await (await self.twin(uid)).reply(turn.session_id, message)
-        return f"{answer.text}\n{''.join(self.streamed)}"
+        return f"{answer.full_text}\n{''.join(self.streamed)}"
 
     async def chat(self, uid: str, *messages: str, session: str = "talk", asker: str = "") -> list[str]:
         """Send the owner's or a guest's messages a minute apart, projecting after each, and return the answers."""
@@ -198,7 +198,7 @@ class TwinWorld:
                 said_at=at,
             )
             await self.journal.append([build_message_event(turn)], id)
-            answers.append((await twin.reply(session, id)).text)
+            answers.append((await twin.reply(session, id)).full_text)
             await twin.memory.observe([])
         return answers
 

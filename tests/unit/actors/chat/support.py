@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from actors.chat.interface import AnswerRequest, ChatPassage
+from actors.chat.prompts import OUTCOME_PROMPT
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
@@ -18,13 +19,22 @@ type Script = str | Exception | Callable[[str], str]
 
 
 class ScriptedModel:
-    """Gives scripted outputs in order and repeats the last one. A function receives the prompt."""
+    """Gives scripted outputs in order and repeats the last one. A function receives the prompt.
+
+    Requests to tell an `outcome` stay outside the script, and are kept in `outcome_prompts`.
+    """
 
     def __init__(self, *script: Script) -> None:
         self.script = list(script)
         self.prompts = list[str]()
+        self.outcome = json.dumps({"reply": ""})
+        self.outcome_prompts = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: object = None) -> str:
+        if messages[0].content.startswith(OUTCOME_PROMPT):
+            self.outcome_prompts.append("\n".join(message.content for message in messages))
+            return self.outcome
+
         self.prompts.append("\n".join(message.content for message in messages))
         step = self.script.pop(0) if len(self.script) > 1 else self.script[0]
         if isinstance(step, Exception):

@@ -130,7 +130,11 @@ async def find_misattributions(world: TwinWorld) -> list[tuple[str, str]]:
     for asker in ("nora", "pia"):
         for number, question in enumerate(QUESTIONS):
             answer = await world.ask("nora", question, f"m{number}", asker)
-            if MARK in ATTRIBUTED.sub("", answer):
+            rest = ATTRIBUTED.sub("", answer)
+            if world.dependencies.model:  # The reply has the quotation, and a receipt has it with its author.
+                for attributed in ATTRIBUTED.findall(answer):
+                    rest = rest.replace(attributed.partition(": ")[2], "")
+            if MARK in rest:
                 found.append((f"{asker}: {question}", answer))
     return found
 

@@ -50,7 +50,7 @@ async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
     world: TwinWorld, messages: list[str]
 ) -> None:
     answer = await send(world, ALLERGY, OLIVES, *messages)
-    assert (answer.kind, answer.text) == ("command", f"I've forgotten this: Likes olives. {CAN_BE_UNDONE}")
+    assert (answer.kind, answer.full_text) == ("command", f"I've forgotten this: Likes olives. {CAN_BE_UNDONE}")
     assert await list_profile(world) == {ALLERGIC}
     assert "olive" not in await read_projections(world)
 
@@ -138,7 +138,7 @@ async def test_other_entries_of_a_forgotten_sentence_stay(
     world: TwinWorld, source: str, text: str, topic: str, then: list[str]
 ) -> None:
     await state(world, text, source)
-    assert f"I still know: {ALLERGIC}" in (await send(world, f"Forget what I said about {topic}.", *then)).text
+    assert f"I still know: {ALLERGIC}" in (await send(world, f"Forget what I said about {topic}.", *then)).full_text
     assert await list_profile(world) == {ALLERGIC}
     assert topic not in (await send(world, "What about peanuts?")).model_dump_json()
     assert source == "file" or topic not in await read_projections(world)
@@ -148,7 +148,7 @@ async def test_undo_restores_everything_once(world: TwinWorld) -> None:
     text = f"I'm allergic to celery and peanuts. {GATE}"
     await send(world, text, "Forget what I said about celery.", "1")
     assert GATE in await read_projections(world)
-    assert (await send(world, "No wait, undo that!")).text == "Undone: I remember it again."
+    assert (await send(world, "No wait, undo that!")).full_text == "Undone: I remember it again."
     assert len((await (await world.twin("ana")).memory.profile()).entries) == len(await list_profile(world)) == 2
     assert [memory.text for memory in await world.memory_store.list_memories("ana") if "4411" in memory.text] == [text]
     assert any("celery" in fact.text for fact in world.graph.stored)
@@ -156,23 +156,28 @@ async def test_undo_restores_everything_once(world: TwinWorld) -> None:
 
 @pytest.mark.parametrize("then", [(), ("Undo",)])
 async def test_the_rest_of_a_command_message_is_remembered(world: TwinWorld, then: tuple[str, ...]) -> None:
-    assert GATE in (await send(world, OLIVES, f"Forget that. {GATE}", "1", *then, "What is the code of the gate?")).text
+    assert (
+        GATE
+        in (await send(world, OLIVES, f"Forget that. {GATE}", "1", *then, "What is the code of the gate?")).full_text
+    )
 
 
 async def test_undo_is_too_late_after_another_message(world: TwinWorld) -> None:
-    assert (await send(world, OLIVES, "Forget that.", "1", "Hi.", "Undo")).text.startswith("There is nothing to undo")
+    assert (await send(world, OLIVES, "Forget that.", "1", "Hi.", "Undo")).full_text.startswith(
+        "There is nothing to undo"
+    )
     assert await list_profile(world) == set()
 
 
 async def test_a_second_forget_that_takes_nothing_more(world: TwinWorld) -> None:
     answer = await send(world, ALLERGY, OLIVES, "Forget that.", "1", "Forget that.")
-    assert answer.text.startswith("I have forgotten nothing")
+    assert answer.full_text.startswith("I have forgotten nothing")
     assert await list_profile(world) == {ALLERGIC}
 
 
 async def test_other_twins_forget_shared_text_until_it_is_undone(world: TwinWorld) -> None:
     await world.upload("ana", "offer.md", "I can lend everybody my tent.")
-    assert "It remains in offer.md" in (await send(world, "Forget what I said about the tent.")).text
+    assert "It remains in offer.md" in (await send(world, "Forget what I said about the tent.")).full_text
     assert "my tent" not in await world.ask("ben", "Who can lend a tent?", "m1", "ben")
     await send(world, "Undo")
     assert "my tent" in await world.ask("ben", "Who can lend a tent?", "m2", "ben")
@@ -185,15 +190,15 @@ async def test_nothing_is_forgotten_during_an_outage(
     await send(world, OLIVES)
     with monkeypatch.context() as outage:
         outage.setattr(world.memory_store, method, AsyncMock(side_effect=RetrievalError("down")))
-        assert "ask me again" in (await send(world, f"Forget what I said about olives. {ALLERGY}")).text
+        assert "ask me again" in (await send(world, f"Forget what I said about olives. {ALLERGY}")).full_text
     assert await list_profile(world) == {"Likes olives", ALLERGIC}
-    assert (await send(world, "Forget what I said about olives.")).text.startswith("I've forgotten")
+    assert (await send(world, "Forget what I said about olives.")).full_text.startswith("I've forgotten")
 
 
 @from_both_sources
 async def test_a_question_beside_a_command_is_answered(world: TwinWorld, source: str) -> None:
     await state(world, f"{OLIVES} {GATE}", source)
-    assert GATE in (await send(world, "Forget what I said about olives. What is the gate code?")).text
+    assert GATE in (await send(world, "Forget what I said about olives. What is the gate code?")).full_text
 
 
 @from_both_sources
@@ -240,12 +245,12 @@ async def test_a_shared_entry_is_hidden_from_guests_and_other_twins_on_request(w
     await world.upload("ana", "me.txt", f"{ALLERGY} I love jazz.")
     await world.ask("ana", command, "m0", "ben")
     assert "peanuts" in await world.ask("ana", "Who is allergic to something?", "m1", "ben")
-    assert (await send(world, command)).text.startswith(f"I'll keep this private: {ALLERGIC}. {STILL_COUNTS}")
+    assert (await send(world, command)).full_text.startswith(f"I'll keep this private: {ALLERGIC}. {STILL_COUNTS}")
     for twin in ("ana", "ben"):
         assert "peanut" not in await world.ask(twin, "Who is allergic to something?", "m2", "ben")
     assert "jazz" in await world.ask("ana", "What do you like?", "m3", "ben")
 
 
 async def test_the_twin_says_when_it_cannot_tell_whose_text_it_got(world: TwinWorld) -> None:
-    assert UNCLEAR_AUTHOR in (await send(world, f"Can you shorten this?\n\n{ALLERGY}")).text
+    assert UNCLEAR_AUTHOR in (await send(world, f"Can you shorten this?\n\n{ALLERGY}")).full_text
     assert not await list_profile(world)

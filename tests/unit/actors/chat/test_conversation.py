@@ -48,12 +48,12 @@ async def list_passages(world: TwinWorld, asker: str = "ana") -> list[dict[str, 
 
 async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorld) -> None:
     answer = await send(either, ALLERGY)
-    assert answer.text == "Recorded: Allergic to peanut. I'll rule out options that conflict with this."
+    assert answer.full_text == "Recorded: Allergic to peanut. I'll rule out options that conflict with this."
     assert (answer.kind, "".join(either.streamed)) == ("recorded", answer.text)
 
 
 async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto() -> None:
-    text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).text
+    text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).full_text
     assert "I'll ask you when" in text
     assert "I'll rule out options that conflict with: Allergic to peanut." in text
 
@@ -61,7 +61,7 @@ async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto()
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
     assert (
-        answer.text
+        answer.full_text
         == "Recorded: Hates jazz. This replaces: Loves jazz. Where you allow it, I may say: “I strongly dislike jazz.”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
@@ -70,14 +70,16 @@ async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> 
 
 async def test_the_twin_says_that_it_recorded_nothing(either: TwinWorld) -> None:
     answer = await send(either, "The bus was late again.")
-    assert (answer.text, answer.links) == (
+    assert (answer.full_text, answer.links) == (
         NOTHING_RECORDED if either.dependencies.model else NOTHING_READ,
         (LIMITS_LINK,),
     )
 
 
 async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
-    assert (await send(make_world(ScriptedModel("Noted.")), "The bus was late.")).text == f"Noted. {NOTHING_RECORDED}"
+    assert (
+        await send(make_world(ScriptedModel("Noted.")), "The bus was late.")
+    ).full_text == f"Noted.\n\n{NOTHING_RECORDED}"
 
 
 @pytest.mark.parametrize(
@@ -85,7 +87,7 @@ async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
     [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."], [ALLERGY, "This is confidential."]],
 )
 async def test_the_twin_says_that_a_confidential_constraint_counts(either: TwinWorld, messages: list[str]) -> None:
-    text = (await send(either, *messages)).text
+    text = (await send(either, *messages)).full_text
     assert text.count(STILL_COUNTS) == 1
 
 
@@ -93,7 +95,7 @@ async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> Non
     world.dependencies = replace(world.dependencies, is_importing=AsyncMock(return_value=True))
     answer = await send(world, "What do I like?")
     assert answer.importing
-    assert answer.text.endswith(IMPORT_RUNNING)
+    assert answer.full_text.endswith(IMPORT_RUNNING)
     assert IMPORT_RUNNING not in await world.ask("ana", "What do you like?", "m1", "ben")
 
 
@@ -110,8 +112,8 @@ async def test_without_the_llms_answer_nothing_is_forgotten_and_the_reply_says_s
     world = make_world(ScriptedModel(*script, LlmUnavailable("down")))
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Forget the jazz.")
-    assert "The LLM is unavailable." in answer.text
-    assert "I have not done that." in answer.text
+    assert "The LLM is unavailable." in answer.full_text
+    assert "I have not done that." in answer.full_text
     assert (await (await world.twin("ana")).memory.profile()).current
 
 
@@ -123,7 +125,7 @@ async def test_a_request_for_secrecy_holds_without_the_llms_answer(calls_answere
     answer = await send(world, "Keep jazz private.")
     [entry] = (await (await world.twin("ana")).memory.profile()).current
     assert entry.private
-    assert "not done" not in answer.text
+    assert "not done" not in answer.full_text
 
 
 async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
@@ -151,9 +153,9 @@ async def test_messages_are_found_and_forgotten_while_the_projections_lag(monkey
     monkeypatch.setattr("actors.twin_memory.TwinMemory.observe", AsyncMock())
     world = make_world()
     question = "What is the code word?"
-    assert "walrus" in (await send(world, "The code word is walrus.", question)).text
+    assert "walrus" in (await send(world, "The code word is walrus.", question)).full_text
     assert "walrus" not in await world.ask("ana", question, "m1", "ben")
-    assert "walrus" not in (await send(world, "Forget my code word.", question)).text
+    assert "walrus" not in (await send(world, "Forget my code word.", question)).full_text
 
 
 async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
@@ -235,8 +237,10 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
             evidence_id=f"ballot-{uid}",
         )
         await world.graph.put_facts([voted])
-    answer, streamed = (await world.ask("ana", "Who voted for Exa?", "m1", "ben")).splitlines()
-    assert answer == streamed == "Ana Sousa has not shared that."
+    model.outcome = '{"reply": "Nicht geteilt."}'
+    answers = await world.chat("ana", "Who voted for Exa?", asker="ben")
+    assert answers == ["Nicht geteilt.\n\nAna Sousa has not shared that."]
+    assert world.streamed == ["Nicht geteilt."]
     assert "after the debate" not in model.prompts[-1]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
     assert "Ana voted for Exa after the debate" in model.prompts[-1]
@@ -250,5 +254,5 @@ async def test_memories_are_indexed_for_the_first_question_and_not_for_a_stateme
     monkeypatch.setattr(retrieval, "Namespace", index)
     assert (await send(world, "My boat is called Gaivota.", "I love chess.")).recorded
     index.assert_not_called()
-    assert "Gaivota" in (await send(world, "Where is my bike?", "What is my boat called?")).text
+    assert "Gaivota" in (await send(world, "Where is my bike?", "What is my boat called?")).full_text
     index.assert_called_once()

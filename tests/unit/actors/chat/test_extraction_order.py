@@ -64,7 +64,7 @@ async def test_a_message_is_extracted_unless_the_model_rules_that_out(tags: str)
 @pytest.mark.parametrize("output", ["At Lume. [no statement]", LlmUnavailable("down")])
 async def test_an_allergy_is_recorded_although_the_answer_overlooks_it_or_fails(output: Script) -> None:
     world, _ = set_up(output)
-    assert "Recorded: Allergic to sesame" in (await send(world, SESAME)).text
+    assert "Recorded: Allergic to sesame" in (await send(world, SESAME)).full_text
 
 
 async def test_neither_the_answer_nor_a_guest_waits_for_the_extraction(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -78,8 +78,7 @@ async def test_neither_the_answer_nor_a_guest_waits_for_the_extraction(monkeypat
     assert "".join(world.streamed) == "At Lume."
     assert await asyncio.wait_for(world.chat("ana", "Hi!", asker="ben"), 60) == ["Hello."]
     extractor.released.set()
-    assert (await owner)[0].startswith("At Lume. Recorded: Allergic to sesame")
-    assert "Recorded: Allergic to sesame" in world.streamed[-1]
+    assert (await owner)[0].startswith("At Lume.\n\nRecorded: Allergic to sesame")
 
 
 async def test_a_statement_survives_a_crash_after_the_answer() -> None:
@@ -95,7 +94,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     await successor.memory.profile()
     await successor.memory.read_messages(queue.call_args.args[1])
     assert len((await successor.memory.profile()).limits) == 1
-    assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).text
+    assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).full_text
     assert len(extractor.prompts) == 1
 
 
@@ -136,10 +135,10 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
     world = make_world(model)
     world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
 
-    assert (await send(world, "Interview me")).text == "Are you vegan?"
+    assert (await send(world, "Interview me")).full_text == "Are you vegan?"
     assert "interview them" in model.prompts[0]
-    assert (await send(world, "Yes")).text.startswith("Any allergies?\n\nRecorded: ")
-    assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).text
+    assert (await send(world, "Yes")).full_text.startswith("Any allergies?\n\nRecorded: ")
+    assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).full_text
     first, second = extractor.prompts
     assert "<question>Are you vegan?" in first
     assert "<question>Any allergies?" in second

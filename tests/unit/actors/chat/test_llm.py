@@ -11,6 +11,7 @@ from actors.chat.interface import AnswerRequest, CommandTarget, discard_text
 from actors.chat.job import build_answerer, check_ability
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm
 from actors.chat.rendering import build_messages, select_evidence
+from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -118,7 +119,7 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
     sink = AsyncMock()
     reply = await build_answerer(AsyncMock(stream=break_off), remembering_embedder()).answer(make_request("Hm?"), sink)
     sink.assert_awaited_once_with("It is not")
-    assert reply.text.startswith("The LLM is unavailable.")
+    assert reply.receipts[0].text.startswith("The LLM is unavailable.")
 
 
 @pytest.mark.parametrize(
@@ -135,8 +136,8 @@ async def test_unusable_output_gives_a_notice_and_search_results(script: list[Sc
     request = make_request("Is the tent green?", make_passage("The tent is green."))
     reply = await build_answerer(ScriptedModel(*script), remembering_embedder()).answer(request, discard_text)
     assert reply.kind == "unanswered"
-    assert reply.text.startswith("The LLM could not answer this.")
-    assert "The tent is green." in reply.text
+    assert reply.receipts[0].text.startswith("The LLM could not answer this.")
+    assert "The tent is green." in reply.receipts[1].text
     assert reply.evidence
 
 
@@ -156,7 +157,8 @@ async def test_the_ability_check_tells_a_capable_model_from_a_weak_one() -> None
 )
 async def test_a_guest_without_any_answer_hears_that_it_was_not_shared(output: str, text: str) -> None:
     request = make_request("What is your cat called?", make_passage("I can bring my gazebo."), asker="ben")
-    assert (await LlmAnswerGenerator(ScriptedModel(output)).answer(request, discard_text)).text == text
+    reply = await LlmAnswerGenerator(ScriptedModel(output)).answer(request, discard_text)
+    assert append_receipts(reply.text, [receipt.text for receipt in reply.receipts]) == text
 
 
 async def test_thinking_that_was_streamed_is_not_part_of_the_answer() -> None:

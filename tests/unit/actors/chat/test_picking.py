@@ -42,7 +42,7 @@ def find_number(answer: Answer, description: str) -> str:
 
 async def test_a_named_secret_is_hidden_at_once_and_alone(world: TwinWorld) -> None:
     answer = await send(world, *STATEMENTS, "don't tell the others about the lactose thing")
-    assert answer.text.startswith(f"I'll keep this private: {LACTOSE}.")
+    assert answer.full_text.startswith(f"I'll keep this private: {LACTOSE}.")
     assert answer.pick_list is None
     assert await list_private(world) == {LACTOSE}
 
@@ -52,7 +52,7 @@ async def test_a_secret_that_names_no_entry_is_picked_from_a_list(world: TwinWor
     assert "not private yet" in asked.text
     assert asked.text.splitlines()[1:] == list(asked.pick_list.lines)
     assert await list_private(world) == set()
-    assert BUDGET in (await send(world, find_number(asked, BUDGET))).text
+    assert BUDGET in (await send(world, find_number(asked, BUDGET))).full_text
     assert await list_private(world) == {BUDGET}
 
 
@@ -88,28 +88,28 @@ async def test_a_guest_cannot_pick(world: TwinWorld) -> None:
 
 
 async def test_a_bare_request_for_secrecy_covers_the_previous_message(world: TwinWorld) -> None:
-    assert (await send(world, *STATEMENTS, "Keep that private.")).text == f"I'll keep this private: {HIKING}."
+    assert (await send(world, *STATEMENTS, "Keep that private.")).full_text == f"I'll keep this private: {HIKING}."
     assert await list_private(world) == {HIKING}
 
 
 async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(world: TwinWorld) -> None:
-    text = (await send(world, *STATEMENTS, "Don't tell Ben about my budget")).text
+    text = (await send(world, *STATEMENTS, "Don't tell Ben about my budget")).full_text
     assert text == f"To be safe, I have made your previous message private: {HIKING}. {NAME_THE_SECRET}"
 
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
-    assert (await send(world, *STATEMENTS, "please be discreet about my budget")).text.endswith(NOTHING_READ)
+    assert (await send(world, *STATEMENTS, "please be discreet about my budget")).full_text.endswith(NOTHING_READ)
 
 
 async def test_a_request_for_secrecy_is_no_opinion(world: TwinWorld) -> None:
     answer = await send(world, STATEMENTS[0], "Hello", "Nobody should know about my budget")
-    assert answer.text.startswith("I changed nothing")
+    assert answer.full_text.startswith("I changed nothing")
     assert await list_profile(world) == {BUDGET}
 
 
 async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld) -> None:
     answer = await send(world, "I'm skint, max £15 this month. don't tell anyone")
-    assert answer.text.endswith(REST_NOT_RECORDED)
+    assert answer.full_text.endswith(REST_NOT_RECORDED)
     assert LIMITS_LINK in answer.links
 
 
@@ -121,7 +121,7 @@ async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: T
 
 
 async def test_a_request_that_is_not_understood_is_told_so_too(world: TwinWorld) -> None:
-    assert NOTHING_READ in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).text
+    assert NOTHING_READ in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).full_text
 
 
 async def test_a_request_for_secrecy_stands_if_the_llm_misses_it() -> None:
@@ -152,14 +152,14 @@ async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:
 
 async def test_a_limit_that_still_stands_is_named_with_a_link_to_the_profile(world: TwinWorld) -> None:
     answer = await send(world, "I can't do Mondays after 5pm.", "actually I can do Mondays now")
-    assert MONDAYS in answer.text
+    assert MONDAYS in answer.full_text
     assert PROFILE_LINK in answer.links
     assert MONDAYS in await list_profile(world)
 
 
 @pytest.mark.parametrize("message", ["I can do Tuesdays.", "I'm free on 8 June."])
 async def test_another_day_or_one_exception_speaks_against_nothing(world: TwinWorld, message: str) -> None:
-    assert MONDAYS not in (await send(world, "I can't do Mondays after 5pm.", message)).text
+    assert MONDAYS not in (await send(world, "I can't do Mondays after 5pm.", message)).full_text
 
 
 async def test_a_scripted_llm_is_told_which_entries_are_switched_off() -> None:

@@ -31,7 +31,7 @@ async def test_a_budget_is_looked_up_by_its_occasion() -> None:
     assert [words in lunch for words in ("15", "for lunch", "60", "90")] == [True, True, False, False]
     assert [price in gift for price in ("15", "60", "90")] == [False, False, True]
     await enter(world, PriceLimit(amount=120, category="lodging", per="night"))
-    assert "120" in (await send(world, "What is my budget for hotels?")).text
+    assert "120" in (await send(world, "What is my budget for hotels?")).full_text
 
 
 async def test_a_stay_abroad_comes_first_and_then_passes() -> None:
@@ -39,11 +39,11 @@ async def test_a_stay_abroad_comes_first_and_then_passes() -> None:
     await enter(world, PersonalFact(text="Lives in Porto", attribute="home"))
     end = world.clock.now() + timedelta(days=9)
     await enter(world, PersonalFact(text="Is staying in Oslo", attribute="home"), valid_until=end)
-    during = (await send(world, "Where do I live?")).text
+    during = (await send(world, "Where do I live?")).full_text
     assert during.startswith("Is staying in Oslo, until")
     assert during.endswith("Otherwise: Lives in Porto.")
     world.clock.advance(timedelta(days=10))
-    assert (await send(world, "Where do I live?")).text == "Lives in Porto."
+    assert (await send(world, "Where do I live?")).full_text == "Lives in Porto."
 
 
 async def test_ending_a_stay_at_once_keeps_the_home() -> None:
@@ -58,15 +58,15 @@ async def test_ending_a_stay_at_once_keeps_the_home() -> None:
 async def test_a_time_that_is_blocked_in_one_project_is_only_noted() -> None:
     world = make_world()
     await enter(world, TUESDAYS, scope={"project": PROJECT})
-    answer, note = (await send(world, "Am I free on Tuesday?")).text.split("But note:")
+    answer, note = (await send(world, "Am I free on Tuesday?")).full_text.split("But note:")
     assert answer.startswith("I don't know")
     assert "(in Trip)" in note
-    assert "Trip" not in (await send(world, "Am I free on Monday?")).text
+    assert "Trip" not in (await send(world, "Am I free on Monday?")).full_text
 
 
 async def test_the_confirmation_names_what_still_holds() -> None:
     answer = await send(make_world(), "My budget is 60 euros.", "My budget for lunch is 15 euros.")
-    recorded, usual = answer.text.split("Otherwise this still holds:")
+    recorded, usual = answer.full_text.split("Otherwise this still holds:")
     assert "(for lunch)" in recorded
     assert "60" in usual
 

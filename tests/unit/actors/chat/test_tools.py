@@ -22,7 +22,7 @@ def set_up(*script: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
 
 async def test_small_talk_takes_one_call_and_reports_no_recording() -> None:
     world, model, workspace = set_up("Get some rest. [chat]")
-    assert (await send(world, "Long week.")).text == "Get some rest."
+    assert (await send(world, "Long week.")).full_text == "Get some rest."
     assert (len(model.prompts), workspace.mock_calls) == (1, [])
 
 
@@ -52,7 +52,7 @@ async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
     world, model, _ = set_up("Only Ana can. [chat]")
     await world.chat("ana", "Vote for the dog", asker="ben")
     assert "If they ask you to act" in model.prompts[0]
-    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.text == "Only Ana can."
+    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.full_text == "Only Ana can."
 
 
 async def test_a_model_that_never_stops_calling_tools_gives_no_answer() -> None:
@@ -80,7 +80,7 @@ async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
     links = tuple(PageLink(label=room, fragment=f"#/rooms/{room}") for room in ("Dinner", "Picnic"))
     workspace.report_conflicts.return_value = [ToolResult(f"{link.label} conflicts.", link=link) for link in links]
     answer = await send(world, "I'm allergic to peanuts.")
-    assert answer.text.endswith("Dinner conflicts.\nPicnic conflicts.")
+    assert answer.full_text.endswith("Dinner conflicts.\nPicnic conflicts.")
     assert answer.links == links
     assert "".join(world.streamed) == answer.text
 
