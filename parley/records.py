@@ -1,7 +1,7 @@
 """Core records: memories, graph facts and the evidence that refers to them."""
 
 from datetime import datetime
-from typing import Any, Literal, Self
+from typing import Any, Literal, NamedTuple, Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
@@ -67,8 +67,11 @@ class Evidence(Value):
     score: float = 0.0
 
 
-class Memory(Value):
-    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_store.py."""
+class Memory(NamedTuple):
+    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_store.py.
+
+    It is not validated, because a waking twin reads tens of thousands.
+    """
 
     id: str  # uuid5 of the journal id
     person: str
@@ -78,7 +81,7 @@ class Memory(Value):
 
     def with_score(self, score: float) -> "Memory":
         """Return a copy with `score` as its similarity to a search query."""
-        return Memory(id=self.id, person=self.person, text=self.text, metadata=self.metadata, score=score)
+        return self._replace(score=score)
 
 
 Attribute = str | int | float | bool | tuple[str, ...] | tuple[float, ...]

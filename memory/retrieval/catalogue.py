@@ -4,9 +4,10 @@ All of it is read from what is stored with a memory, so nothing has to be embedd
 """
 
 import re
-from collections.abc import Callable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from datetime import date, datetime, time, tzinfo
+from datetime import date, datetime, tzinfo
 
 from memory.retrieval.query import has_name
 from parley.records import Memory
@@ -22,10 +23,11 @@ class Catalogue:
     """An index of memories by time and by conversation."""
 
     def __init__(self) -> None:
-        self._written_at: dict[str, float] = {}  # timestamps
+        self._written_at: dict[str, datetime] = {}
+        self._days: dict[tzinfo | None, dict[str, date]] = {}  # the same, in each zone that was asked for
         self._appointments: dict[str, list[DateRange]] = {}
-        self._conversations: dict[_Conversation, set[str]] = {}
-        self._by_speaker: dict[str, dict[str, Memory]] = {}
+        self._conversations: defaultdict[_Conversation, set[str]] = defaultdict(set)
+        self._by_speaker: defaultdict[str, dict[str, Memory]] = defaultdict(dict)
 
     def list_speakers(self, allowed: Callable[[Memory], bool]) -> list[str]:
         """Return the names of the other people who have written any of the allowed memories."""
@@ -37,29 +39,33 @@ class Catalogue:
         if data.get("calendar"):
             self._appointments[memory.id] = list(_read_appointments(memory.text))
         elif not data.get("undated") and data.get("source") != "profile":
-            self._written_at[memory.id] = datetime.fromisoformat(data["created_at"]).timestamp()
+            self._written_at[memory.id] = datetime.fromisoformat(data["created_at"])
+            for zone, days in self._days.items():
+                days[memory.id] = self._written_at[memory.id].astimezone(zone).date()
 
         if data.get("domain") == "message":
-            self._conversations.setdefault(_find_conversation(memory), set()).add(memory.id)
+            self._conversations[_find_conversation(memory)].add(memory.id)
         if speaker := data.get("speaker"):
-            self._by_speaker.setdefault(speaker, {})[memory.id] = memory
+            self._by_speaker[speaker][memory.id] = memory
 
     def remove(self, memory: Memory) -> None:
         """Take out a memory that was added."""
         self._written_at.pop(memory.id, None)
+        for days in self._days.values():
+            days.pop(memory.id, None)
         self._appointments.pop(memory.id, None)
         self._conversations.get(_find_conversation(memory), set()).discard(memory.id)
         self._by_speaker.get(memory.metadata.get("speaker", ""), {}).pop(memory.id, None)
 
-    def find_day(self, id: str, zone: tzinfo | None) -> date | None:
-        """Return the day on which a memory was written, or None for a calendar or an undated text."""
-        return datetime.fromtimestamp(self._written_at[id], zone).date() if id in self._written_at else None
+    def find_days(self, zone: tzinfo | None) -> Mapping[str, date]:
+        """Return the day on which each memory was written, by ID. Calendars and undated texts have none."""
+        if zone not in self._days:
+            self._days[zone] = {id: at.astimezone(zone).date() for id, at in self._written_at.items()}
+        return self._days[zone]
 
     def find_during(self, period: DateRange, zone: tzinfo | None) -> set[str]:
         """Return the IDs of the memories that were written in a period, or that list an appointment in it."""
-        start = datetime.combine(period.first, time.min, zone).timestamp()
-        end = datetime.combine(period.last, time.max, zone).timestamp()
-        found = {id for id, at in self._written_at.items() if start <= at <= end}
+        found = {id for id, day in self.find_days(zone).items() if period.first <= day <= period.last}
 
         for id, appointments in self._appointments.items():
             if any(first <= period.last and period.first <= last for first, last in appointments):

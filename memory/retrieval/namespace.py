@@ -1,12 +1,12 @@
 """Search one person's memories: by Mem0's cosine, by words and titles, and by when and with whom they were written."""
 
 import heapq
-from bisect import bisect_left, insort
+from bisect import bisect_left
 from collections import ChainMap, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import chain, islice
+from itertools import chain, groupby, islice
 from typing import NamedTuple
 
 from memory.retrieval.catalogue import Catalogue, read_title
@@ -91,7 +91,7 @@ class _Signals(NamedTuple):
 
 
 class Namespace:
-    """An index of one person's memories by ID, event, keyword, time, person, chat session and place in a file.
+    """An index of one person's memories by ID, keyword, time, person, chat session and place in a file.
 
     Earlier questions resemble a new one more than its answer does, so they are indexed apart.
 
@@ -106,9 +106,9 @@ class Namespace:
         self._index = KeywordIndex()
         self._question_index = KeywordIndex()
         self._questions: dict[str, Memory] = {}
-        self._events: dict[str, list[str]] = {}
-        self._files: dict[str, list[tuple[int, str]]] = {}  # the start and ID of each passage, in order
-        self._sessions: dict[Session, dict[str, Memory]] = {}
+        self._files: defaultdict[str, dict[str, int]] = defaultdict(dict)  # the start of each passage, by ID
+        self._places: dict[str, list[tuple[int, str]]] = {}  # the same in order, for the files that were walked
+        self._sessions: defaultdict[Session, dict[str, Memory]] = defaultdict(dict)
         self._catalogue = Catalogue()
         for memory in memories:
             self.add(memory)
@@ -117,7 +117,6 @@ class Namespace:
         """Index a memory, replacing one with the same ID. The store is not changed."""
         self._remove(memory.id)
         self.known[memory.id] = memory
-        self._events.setdefault(memory.metadata.get("journal_id", ""), []).append(memory.id)
 
         if memory.metadata.get("is_question"):
             self._questions[memory.id] = memory
@@ -127,14 +126,16 @@ class Namespace:
             self._catalogue.add(memory)
 
         if _is_passage(memory):
-            insort(self._files.setdefault(memory.metadata["sha256"], []), (memory.metadata["start"], memory.id))
+            self._files[memory.metadata["sha256"]][memory.id] = memory.metadata["start"]
+            self._places.pop(memory.metadata["sha256"], None)
         if (session := find_session(memory)) is not None:
-            self._sessions.setdefault(session, {})[memory.id] = memory
+            self._sessions[session][memory.id] = memory
 
     def forget(self, journal_ids: Iterable[str]) -> None:
         """Remove the memories of these journal events from the index. The store is not changed."""
-        for journal_id in journal_ids:
-            for id in self._events.pop(journal_id, ()):
+        if events := set(journal_ids):
+            ids = [id for id, memory in self.known.items() if memory.metadata.get("journal_id", "") in events]
+            for id in ids:
                 self._remove(id)
 
     def _remove(self, id: str) -> None:
@@ -146,8 +147,8 @@ class Namespace:
         index.remove(id)
         self._catalogue.remove(memory)
         if _is_passage(memory):
-            places = self._files[memory.metadata["sha256"]]
-            del places[bisect_left(places, (memory.metadata["start"], id))]
+            del self._files[memory.metadata["sha256"]][id]
+            self._places.pop(memory.metadata["sha256"], None)
         if (session := find_session(memory)) is not None:
             del self._sessions[session][id]
 
@@ -208,7 +209,11 @@ class Namespace:
 
         The distance is the gap between their offsets in the file, times `weight`.
         """
-        places = self._files[hit.metadata["sha256"]]
+        file = hit.metadata["sha256"]
+        if file not in self._places:
+            self._places[file] = sorted((start, id) for id, start in self._files[file].items())
+
+        places = self._places[file]
         at = hit.metadata["start"]
         index = bisect_left(places, (at, "")) + min(step, 0)
         while 0 <= index < len(places):
@@ -262,8 +267,8 @@ class Namespace:
         hits = deduplicate(_sort_hits(self._score_sessions(search, signals, nearest, {})), dated)
 
         resemblance = score_resemblance(self._index, hits)
-        days = {id: self._catalogue.find_day(id, search.at.tzinfo) for id in {*signals.matches, *resemblance}}
-        feedback = score_nearness(days, hits)
+        days = self._catalogue.find_days(search.at.tzinfo)
+        feedback = score_nearness(chain(resemblance, signals.matches), days, hits)
         for id, score in resemblance.items():
             feedback[id] += score
 
@@ -331,8 +336,9 @@ class Namespace:
             return search.admits(memories[id])
 
         plain = islice(_take_best(signals.matches, is_admitted), _MAX_PLAIN_HITS)
-        candidates = {*signals.matches, *signals.bonuses, *feedback}
-        totals = {id: signals.matches[id] + signals.bonuses[id] + feedback.get(id, 0.0) for id in candidates}
+        totals = {id: signals.matches[id] for id in chain(feedback, list(signals.matches), signals.bonuses)}
+        for id, score in chain(signals.bonuses.items(), feedback.items()):
+            totals[id] += score
 
         sessions: list[list[Memory]] = []
         taken: set[str] = set()
@@ -376,7 +382,7 @@ class Namespace:
         """
         scores: dict[str, float] = {}
         for name in search.entities:
-            ids = list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))
+            ids = self._index.find_containing(name)
             if len(ids) <= _MAX_CANDIDATES:
                 scores |= {id: max(scores.get(id, 0.0), _ENTITY_WEIGHT / len(ids) ** 0.5) for id in ids}
         return scores
@@ -406,8 +412,10 @@ def _select_leading(hits: Sequence[Memory], matches: Mapping[str, float]) -> lis
 
 
 def _take_best(scores: Mapping[str, float], is_found: Callable[[str], bool]) -> Iterator[str]:
-    """Yield the IDs for which `is_found` holds, highest score first."""
-    return filter(is_found, sorted(scores, key=lambda id: (-scores[id], id)))
+    """Yield the IDs for which `is_found` holds, highest score first, with ties ordered by ID."""
+    ranked = sorted(scores, key=scores.__getitem__, reverse=True)
+    ties = (sorted(ids) for _, ids in groupby(ranked, key=scores.__getitem__))
+    return filter(is_found, chain.from_iterable(ties))
 
 
 def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:

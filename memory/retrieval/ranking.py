@@ -4,7 +4,6 @@ The weights are in units of cosine. They were chosen with `python -m evals locom
 """
 
 import re
-from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
@@ -15,8 +14,8 @@ from memory.retrieval.windows import find_session
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
 
-type Terms = Sequence[tuple[float, Mapping[str, int]]]
-"""For each word of a query, its weight and its counts by memory ID."""
+type Terms = Sequence[tuple[float, set[str]]]
+"""For each word of a query, its weight and the IDs of the memories that have it."""
 
 _BM25_WEIGHT = 0.25
 _COVERAGE_WEIGHT = 0.4
@@ -59,7 +58,7 @@ def match_words(
     enough = _TRUSTED_MESSAGE_COVERAGE if find_session(known[best]) else _TRUSTED_COVERAGE
     trust = min(1.0, _measure_coverage(terms, [best]) / enough) ** 2
     scale = trust * _BM25_WEIGHT / bm25[best]
-    return {id: scale * score for id, score in bm25.items()}, [(trust * share, counts) for share, counts in terms]
+    return {id: scale * score for id, score in bm25.items()}, [(trust * share, texts) for share, texts in terms]
 
 
 def score_in_context(
@@ -92,20 +91,17 @@ def score_in_context(
 
 def score_resemblance(index: KeywordIndex, hits: Sequence[Memory]) -> dict[str, float]:
     """Return a bonus by memory ID for sharing rare words with the best hits. The nth hit counts 1/n."""
-    scores: defaultdict[str, float] = defaultdict(float)
-    for rank, hit in enumerate(hits[:_WORD_EXAMPLES], 1):
-        for id, similarity in index.find_similar(hit.id).items():
-            scores[id] += _RESEMBLANCE_WEIGHT * similarity / rank
-    return scores
+    examples = {hit.id: _RESEMBLANCE_WEIGHT / rank for rank, hit in enumerate(hits[:_WORD_EXAMPLES], 1)}
+    return index.find_similar(examples)
 
 
-def score_nearness(days: Mapping[str, date | None], hits: Sequence[Memory]) -> dict[str, float]:
-    """Return a bonus by memory ID for being written near the days of the best hits.
+def score_nearness(ids: Iterable[str], days: Mapping[str, date], hits: Sequence[Memory]) -> dict[str, float]:
+    """Return a bonus for each of these memory IDs for being written near the days of the best hits.
 
     Args:
-        days: When the hits and the memories to score were written, by ID.
+        days: When the dated memories were written, by ID.
     """
-    examples = [day for hit in hits[:_DAY_EXAMPLES] if (day := days[hit.id])]
+    examples = [days[hit.id] for hit in hits[:_DAY_EXAMPLES] if hit.id in days]
 
     @cache
     def measure_nearness(day: date | None) -> float:
@@ -114,7 +110,7 @@ def score_nearness(days: Mapping[str, date | None], hits: Sequence[Memory]) -> d
         distances = [abs((day - example).days) / _HALF_NEARNESS_DAYS for example in examples]
         return sum(1 / (1 + distance) / (1 + rank) for rank, distance in enumerate(distances, 1))
 
-    return {id: _NEARNESS_WEIGHT * measure_nearness(day) for id, day in days.items()}
+    return {id: _NEARNESS_WEIGHT * measure_nearness(days.get(id)) for id in ids}
 
 
 def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[str, float]) -> list[Memory]:
@@ -135,4 +131,4 @@ def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[s
 
 def _measure_coverage(terms: Terms, ids: Sequence[str]) -> float:
     """Return the total weight, from 0 to 1, of the query's words that occur in any of the texts with these IDs."""
-    return sum(share for share, counts in terms if not counts.keys().isdisjoint(ids))
+    return sum(share for share, texts in terms if not texts.isdisjoint(ids))

@@ -140,7 +140,7 @@ def unpack_row(row: Memory) -> list[Memory]:
     start = 0
     for id, length, metadata in members:
         text = row.text[start : start + length]
-        messages.append(Memory(id=id, person=row.person, text=text, metadata=common | metadata, score=row.score))
+        messages.append(Memory(id, row.person, text, common | metadata, row.score))
         start += length + 1
     return messages
 
