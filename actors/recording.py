@@ -10,7 +10,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.profile.chat_context import ChatContext
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.fold import ProfileFold
 from actors.profile.post_context import PostContext
 from actors.profile.unread import build_unread_event
 from actors.profile.validity import contradicts, find_protected
@@ -76,7 +76,7 @@ class Recorder:
         """
         first = await self._load(event_ids[0])
         pending = [first]
-        known = drop_credential_entries(self._fold.profile).current
+        known = self._fold.profile.current
         projects = await self._dependencies.people.list_person_projects(self._person.uid)
 
         if isinstance(first.event, WordsPosted):

@@ -27,7 +27,6 @@ from parley.profile.matching import Passage
 from parley.profile.value_summary import MAX_VALUE_CHARS, MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 from parley.records import Evidence, Value
-from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 
 _MAX_CHARS = 22_000  # of evidence. With the instructions, that is about 6,000 tokens.
@@ -174,8 +173,8 @@ class ValueSummaryWriter:
         return NewEvent(stream=stream, key=key, occurred_at=self._now, event=event)
 
     def _may_show(self, quote: str) -> bool:
-        """Return whether a quote has no credential, and no sentence that is private, silenced or was misread."""
-        return self._withheld.isdisjoint(fingerprint_texts([quote])) and not has_credentials(quote)
+        """Return whether a quote has no sentence that is private, silenced or was misread."""
+        return self._withheld.isdisjoint(fingerprint_texts([quote]))
 
     async def _find_passages(self, load_namespace: LoadNamespace, entries: Sequence[ProfileEntry]) -> list[Passage]:
         """Find the person's texts around the first entries, among those written since a view last ended.

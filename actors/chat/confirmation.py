@@ -108,7 +108,7 @@ def describe_failure(error: LlmError) -> str:
     if isinstance(error, LlmOverBudget):
         return f"The LLM is unavailable. {error}"
     if isinstance(error, LlmTooLarge):
-        return str(error)
+        return f"The LLM could not answer this. {error}"
     if isinstance(error, LlmUnavailable):
         return "The LLM is unavailable. Please ask again later."
     return "The LLM could not answer this. Please try other words."

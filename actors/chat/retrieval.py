@@ -257,7 +257,7 @@ class Retrieval:
         step = max(1, ceil(len(written) / _EXCERPTS))
         for message in (*written[-1:], *written[::step]):
             excerpt = [message, *islice(namespace.find_surrounding([message]), _EXCERPT_NEIGHBOURS)]
-            excerpts.add(excerpts.register(memory) for memory in excerpt if not has_credentials(memory.text))
+            excerpts.add(map(excerpts.register, excerpt))
         return [cite_memory(memory) for memory in written], excerpts
 
     async def _gather_filtered(self, request: RetrievalRequest) -> Retrieved:
@@ -347,7 +347,7 @@ class Retrieval:
             return []
 
         nearby = islice(filter(request.allows, namespace.find_surrounding(memories)), _MAX_NEAR_CITED)
-        return memories + [memory for memory in nearby if not has_credentials(memory.text)]
+        return [*memories, *nearby]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them.
@@ -374,13 +374,11 @@ class Retrieval:
 
         if request.wide and request.is_filtered:
             rest = ranked[len(best) :]
-            found.surrounding += [found.register(memory) for memory in rest if not has_credentials(memory.text)]
+            found.surrounding += map(found.register, rest)
         elif request.wide:
             nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
             questions = filter(request.allows, namespace.search_questions(request.text))
-            found.surrounding += [
-                found.register(memory) for memory in (*nearby, *questions) if not has_credentials(memory.text)
-            ]
+            found.surrounding += map(found.register, (*nearby, *questions))
 
     async def _find_entities(self, question: str) -> list[str]:
         """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""

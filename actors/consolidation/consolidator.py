@@ -102,7 +102,7 @@ class Consolidator:
         """
         pending = self.list_held() or self.list_pending()
         batch = await choose_batch(list_lines(self._fold), pending, self._max_chars, self._selector)
-        covered = [line.id for line in batch.lines if line.is_new] or pending  # Those with credentials have no line.
+        covered = [line.id for line in batch.lines if line.is_new] or pending
         forgotten = self._fold.state.forgotten.difference(self._fold.state.links.disowned)  # while they were chosen
         lines = [line for line in batch.lines if line.id not in forgotten]
 

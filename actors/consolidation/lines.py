@@ -8,7 +8,6 @@ from actors.profile.views import rank_by_time
 from parley.profile.categories import EntryCategory
 from parley.profile.entries import Statement
 from parley.profile.lines import write_line
-from parley.text.credentials import has_credentials
 
 _NUMBER_CHARS = 8
 
@@ -49,15 +48,13 @@ class EntryLine(NamedTuple):
 
 
 def list_lines(fold: ProfileFold) -> list[EntryLine]:
-    """Return a line for each entry, also an ended, unused or disowned one, oldest first. Credentials are left out."""
+    """Return a line for each entry, also an ended, unused or disowned one, oldest first."""
     statements = fold.state.links.disowned | fold.state.statements
     entries = [*fold.state.links.list_disowned(), *fold.profile.entries]
 
     lines = []
     for entry in sorted(entries, key=rank_by_time):
         statement = statements[entry.id]
-        if statement.private and has_credentials(f"{statement.quote}\n{statement.key}"):
-            continue
         text = " ".join(write_line(entry, fold.profile).split())
         lines.append(EntryLine(entry.id, statement, entry.category, statement.value.describe(), text))
     return lines

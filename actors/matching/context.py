@@ -20,7 +20,6 @@ from parley.profile.time import Availability
 from parley.profile.wording import word_statement
 from parley.records import Evidence
 from parley.schedule import load_zone
-from parley.text.credentials import has_credentials
 
 # The budget of each part of a prompt, beside the entries that `actors.selection` has chosen.
 PASSAGE_CHARS = 12_000
@@ -241,7 +240,7 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
     else:
         fields["rated"] = ratings
 
-    if decision.why and not has_credentials(decision.why):
+    if decision.why:
         fields["because"] = decision.why[:MAX_TEXT_CHARS]
     fields["on"] = _format_day(decision.at, timezone)
     return PromptEvidence((id,), fields)
@@ -256,7 +255,7 @@ def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> 
         if any(busy.start - _CALENDAR_MARGIN < time.end and time.start < busy.end + _CALENDAR_MARGIN for time in times):
             start = _format_time(busy.start, request.timezone)
             end = _format_time(busy.end, request.timezone)
-            title = "" if has_credentials(busy.title) else busy.title[:MAX_QUOTE_CHARS]
+            title = busy.title[:MAX_QUOTE_CHARS]
             yield PromptEvidence((), {"appointment": title, "start": start, "end": end})
 
 

@@ -11,7 +11,6 @@ from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import remove_withheld
-from parley.text.credentials import redact_credentials
 from parley.text.quotation import remove_quotations
 from parley.text.sentences import has_question_mark
 
@@ -57,7 +56,7 @@ class ChatContext:
         question = ""
         lines = []
         for turn in shown:
-            words = redact_credentials(remove_withheld(turn.content, self._withheld)).split()
+            words = remove_withheld(turn.content, self._withheld).split()
             text = " ".join(words)[:_MAX_TURN_CHARS]
             if turn.role != "twin":
                 lines.append(f"{self._author.name}: {text}")

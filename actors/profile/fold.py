@@ -763,7 +763,11 @@ class ProfileFold:
 def drop_credential_entries(profile: Profile) -> Profile:
     """Remove entries that quote a password or a similar secret.
 
-    No room may use them, whatever the person allows.
+    No room may use them, whatever the person allows. A hard limit that was only stated beside a secret still counts.
     """
-    entries = tuple(entry for entry in profile.entries if not (entry.private and has_credentials(entry.quote)))
+    entries = []
+    for entry in profile.entries:
+        words = entry.value.describe() if entry.value.is_hard else entry.quote
+        if not (entry.private and has_credentials(words)):
+            entries.append(entry)
     return profile.replace(entries=entries)

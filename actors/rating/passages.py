@@ -22,7 +22,6 @@ from parley.profile.tastes import Preference
 from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_clauses, fingerprint_statements, remove_withheld
 from parley.records import Memory
-from parley.text.credentials import has_credentials
 from parley.text.quotation import FIRST_PERSON, split_quotable
 from parley.text.words import normalise_text, split_words
 
@@ -190,9 +189,7 @@ class _VisibleText:
         return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
 
     def read(self, memory: Memory) -> str:
-        """Return a memory's text without hidden paragraphs and withdrawn sentences, or "" if it has a credential."""
-        if has_credentials(memory.text):
-            return ""
+        """Return a memory's text without hidden paragraphs and withdrawn sentences."""
         return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
 
     def list_updates(self, memory: Memory) -> tuple[str, ...]:

@@ -3,7 +3,7 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
-from itertools import groupby, pairwise
+from itertools import batched, chain, groupby, pairwise
 from typing import NamedTuple
 
 from pydantic import Field
@@ -15,6 +15,7 @@ from memory.encoders.tokenizer import count_tokens
 from parley.events.imports import AttributedPassage
 from parley.profile.extraction import Author, SourceText
 from parley.records import Value
+from parley.text.encoded import find_encoded_data
 from parley.text.quotation import split_by_author
 from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
 
@@ -56,6 +57,8 @@ def split_chunks(
 ) -> list[Chunk]:
     """Split text deterministically into chunks, preferring headings, then blocks, then sentences.
 
+    Encoded data is left out: it lies between two chunks, and is neither read nor embedded.
+
     Args:
         wordpieces: The embedder's tokenizer, for splitting each chunk into passages.
         pages: Byte range of each PDF page.
@@ -84,7 +87,7 @@ def split_passages(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[
     """Split an item's text, which starts at byte `offset` of its document, into passages to embed."""
     fits = text.isprintable() and len(text.encode()) <= PASSAGE_WORDPIECES  # A wordpiece has at least one byte.
     split: Wordpieces = (lambda unit: [(0, len(unit))]) if fits else wordpieces
-    passages = _pack_passages(text, list(_iter_units(text)), split, ByteOffsets(text))
+    passages = _pack_passages(text, list(_iter_prose(text, list(find_encoded_data(text)))), split, ByteOffsets(text))
     return tuple(
         EmbeddedPassage(text=passage.text, start=passage.start + offset, end=passage.end + offset)
         for passage in passages
@@ -99,11 +102,26 @@ def find_page(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
 
 def _group_units(text: str, offsets: ByteOffsets, previous_ends: Sequence[int]) -> Iterator[tuple[int, list[Unit]]]:
     """Yield each chunk's number and sentences, keeping the bytes at which an earlier import ended its chunks."""
-    for number, units in groupby(_iter_units(text), key=lambda unit: bisect_left(previous_ends, offsets[unit[1]])):
+    data = list(find_encoded_data(text))
+    prose = _iter_prose(text, data)
+    for number, units in groupby(prose, key=lambda unit: bisect_left(previous_ends, offsets[unit[1]])):
         if number < len(previous_ends) or offsets[len(text)] <= CHUNK_TOKENS:  # a short text needs no tokenizer
             yield number, list(units)
         else:
-            yield from enumerate(_pack_units(text, list(units)), number)
+            stretches = groupby(units, key=lambda unit: bisect_left(data, unit[:2]))
+            groups = (group for _, stretch in stretches for group in _pack_units(text, list(stretch)))
+            yield from enumerate(groups, number)
+
+
+def _iter_prose(text: str, data: Sequence[tuple[int, int]]) -> Iterator[Unit]:
+    """Yield the sentences of a text, or their parts, that lie outside the sorted spans of its encoded `data`."""
+    for left, right, strength in _iter_units(text):
+        first = bisect_right(data, left, key=lambda span: span[1])
+        last = bisect_left(data, right, key=lambda span: span[0])
+        borders = [left, *chain.from_iterable(data[first:last]), right]
+        for start, end in batched(borders, 2):
+            if text[start:end].strip():
+                yield start, end, strength
 
 
 def _iter_units(text: str) -> Iterator[Unit]:

@@ -26,7 +26,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
 from parley.system.concurrency import finish_all
-from parley.text.credentials import has_credentials
+from parley.text.encoded import remove_encoded_data
 from parley.text.sentences import has_question_mark
 
 MAX_BATCH_CHARS = 25_000
@@ -146,7 +146,7 @@ def measure_text(text: str) -> int:
 
     One of several bytes counts as several: Chinese takes more tokens than English of its length, and says more.
     """
-    return len(text.encode(errors="replace")) + _TAG_CHARS
+    return len(remove_encoded_data(text).encode(errors="replace")) + _TAG_CHARS
 
 
 def measure_source(source: SourceText) -> int:
@@ -189,11 +189,10 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
 
 
 def _list_shown(known: Sequence[Statement], segments: Sequence[Segment]) -> list[Statement]:
-    """Return the entries to show the LLM, oldest first: none for an import, and none that quote credentials."""
+    """Return the entries to show the LLM, oldest first: none for an import."""
     if segments[0].parent.source.is_imported:
         return []
-    safe = [entry for entry in known if not has_credentials(entry.quote)]
-    return sorted(safe, key=lambda entry: entry.stated_at)
+    return sorted(known, key=lambda entry: entry.stated_at)
 
 
 def _list_notes(data: str) -> list[str]:

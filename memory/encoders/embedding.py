@@ -14,6 +14,7 @@ from parley.llm.limiter import TrafficStore
 from parley.ports import Embedder
 from parley.settings import Settings
 from parley.system.models import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session, release_freed_memory
+from parley.text.encoded import remove_encoded_data
 
 _MAX_TOKENS = 256
 _MAX_INTERACTIVE_TEXTS = 256  # no answer needs more, so larger batches run at low priority
@@ -54,7 +55,7 @@ class LocalEmbedder:
 
     def embed_sync(self, texts: Sequence[str]) -> FloatArray:
         """Return the unit vectors of one or more texts, shape (texts, dimension)."""
-        encodings = self._tokenizer.encode_batch([replace_surrogates(text) for text in texts])
+        encodings = self._tokenizer.encode_batch([replace_surrogates(remove_encoded_data(text)) for text in texts])
         return _encode_and_pool([encoding.ids for encoding in encodings], self._forward, self._threads)
 
     def _forward(self, rows: list[list[int]]) -> FloatArray:

@@ -12,6 +12,7 @@ import openai
 
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, RetrievalError
 from parley.llm.limiter import Permit, TrafficStore
+from parley.llm.masking import mask_text
 from parley.llm.provider_errors import classify_error, parse_limits, parse_retry_after, read_error_text
 from parley.llm.queued import RequestQueue, estimate_tokens
 from parley.settings import ModelSettings
@@ -55,7 +56,7 @@ class OpenAIEmbedder:
             raise RetrievalError(f"The embeddings endpoint for {self.model} is paused after a failure", retryable=True)
 
         timeout_s = BASE_TIMEOUT_S + TIMEOUT_PER_TEXT_S * len(texts)  # for a request's turn, and again for its answer
-        batches = batched(texts, self._batch_size)
+        batches = batched(map(mask_text, texts), self._batch_size)
         try:
             responses = await asyncio.gather(*(self._request(batch, timeout_s) for batch in batches))
         except LlmError as cause:

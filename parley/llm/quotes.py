@@ -4,9 +4,11 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from parley.text.credentials import SECRET_MARK
+from parley.text.encoded import DATA_MARK
 from parley.text.words import fold_text
 
-_ELLIPSIS = re.compile(r"…|\. ?\. ?\.")
+_OMISSION = re.compile(rf"…|\. ?\. ?\.|{re.escape(SECRET_MARK)}|{re.escape(DATA_MARK)}")
 _BORDER = r"(?!(?<=[a-z])[a-z]|(?<=\d)\d)"
 _MAX_OMITTED_CHARS = 300
 
@@ -50,14 +52,15 @@ def _search(pattern: str, texts: Sequence[str]) -> list[QuoteMatch]:
 
 
 def _build_loose_pattern(quote: str) -> str:
-    """Build a regular expression for a quote's letters and digits, with a gap for each ellipsis.
+    """Build a regular expression for a quote's letters and digits, with a gap for each ellipsis or mask.
 
     Only Latin words must be whole, because some scripts have no spaces.
     """
-    spellings = [r"[\W_]*+".join(filter(str.isalnum, part)) for part in _ELLIPSIS.split(quote)]
+    spellings = [r"[\W_]*+".join(filter(str.isalnum, part)) for part in _OMISSION.split(quote)]
     parts = [f"{_BORDER}{letters}{_BORDER}" for letters in spellings if letters]
     first, *rest = parts or [re.escape(quote)]
-    return first + "".join(f"(?>.{{0,{_MAX_OMITTED_CHARS}}}?{part})" for part in rest)
+    gap = ".*?" if DATA_MARK in quote else f".{{0,{_MAX_OMITTED_CHARS}}}?"
+    return first + "".join(f"(?>{gap}{part})" for part in rest)
 
 
 def _fold_letters(text: str) -> str:

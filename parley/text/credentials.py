@@ -3,10 +3,15 @@
 
 A credential is recognised by its format or checksum, or by a label next to a value. Labelled values need no valid
 checksum, because a mistyped number is just as secret. Only its owner may ever be shown a credential.
+
+Detection keeps a text from other people, and errs towards hiding. Masking takes the secret out of what an LLM reads,
+so it must spare all other words, and its patterns are narrower.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+
+SECRET_MARK = "[secret]"
 
 _NUMBER = r"[a-z]{0,6}[-.]?\d(?:(?:[ ./-]|[ ./-]?[a-z]{1,3}[ ./-]?)?\d){2,30}"
 """At least three digits, possibly mixed with letters: "4711", "C01X00T47", "15 070649 C 103"."""
@@ -64,9 +69,12 @@ _HINT = re.compile(
 )
 _BEFORE = 120  # characters searched before a hint
 _AFTER = 160  # and after it
+_KEY_FORMATS = (
+    r"\b(?:sk|pk|rk)[-_][\w-]{16,}|\b(?:gh[pousr]|github_pat|hf)_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
+    r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|(?<![\w-])eyJ[\w-]{10,}(?:\.[\w-]{10,}){1,2}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
+)
 _KNOWN_FORMAT = re.compile(
-    r"-----BEGIN [A-Z ]*PRIVATE KEY-----|\b[a-z][a-z\d+.-]{1,20}://[^\s/:@]{1,200}:[^\s/@]{1,200}@|\b(?:sk|pk|rk)[-_][\w-]{16,}|\bgh[pousr]_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
-    r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|\beyJ[\w-]{10,}\.[\w-]{10,}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
+    r"-----BEGIN [A-Z ]*PRIVATE KEY-----|\b[a-z][a-z\d+.-]{1,20}://[^\s/:@]{1,200}:[^\s/@]{1,200}@|" + _KEY_FORMATS
 )
 _CARD = re.compile(r"(?<![\d.,/-])(?<!\d )(?:\d[ -]?){12,18}\d(?![ -]?\d)")
 _CARD_ISSUER = re.compile(r"4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3[068]\d{12}|6\d{15,18}")
@@ -74,6 +82,56 @@ _IBAN = re.compile(r"\b[A-Z]{2}\d{2}(?:[ -][A-Z\d]{1,4}){3,8}\b|\b[A-Z]{2}\d{2}[
 _RANDOM = re.compile(
     r"(?<![\w/.:=?&#%@-])(?=[\w+=-]*[a-z])(?=[\w+=-]*[A-Z])(?=[\w+=-]*\d[\w+=-]*\d)[\w+=-]{24,}(?![\w/.@])"
 )
+
+# Masking. Of a pattern's groups, the one that takes part in a match is the secret.
+_ANY_PASSWORD = rf"(?:(?:{_PASSWORD}|passwd|mot de passe|contraseña|\bsenha|wachtwoord|hasło|lösenord|пароль)(?![a-z])|\bpass(?=[:=])|密[码碼]|パスワード|비밀번호)"
+_ANY_KEY = rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b"
+_JOINING_WORD = r"(?:and|but|so|because|if|i|und|aber|weil|ich)\b"
+_PURPOSE = rf"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des)(?: (?!{_JOINING_WORD})[\w'’-]+){{1,4}}?)?"
+_SEPARATOR = r"[*\"']{0,2} ?[:=：][\s*:]*"
+_IS = r" (?:is|was|ist|war|lautet|est|es|é)(?: (?:still|now|immer|noch|jetzt))*:? "
+_SAME_CLAUSE = rf"(?:(?!\b{_JOINING_WORD})[^.,;!?\n。，]){{0,40}}?"
+_CLAUSE_END = rf"(?= *(?:$|[.,;!(|\r\n]| {_JOINING_WORD}))"
+_PLAIN_WORD = rf"(?!(?:{_ORDINARY_WORD}|to|of|with|no|same|really|hard|easy|bad|terrible|annoying|reset|stolen|hacked)\b|{_JOINING_WORD})[^\W\d]++"
+_TOKEN = r"[!-~À-ÿ]{2,200}(?<![.,;:)\"'`*|])"
+_ODD_TOKEN = rf"(?!https?:)(?=\S{{0,60}}?(?:\d|\w[!#$%&*+@_]\w|\w-\w+-\w|(?-i:[a-z][A-Z]))){_TOKEN}"
+"""Is no word: it has a digit, or a sign or a capital inside."""
+_MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[a-z][!-~]{{5}})(?=[!-~]{{0,60}}?\d){_TOKEN}"
+"""Is no word, time or amount: it starts with a letter, and has a digit and at least six characters."""
+_DIGITS = rf"(?<![\w€$£])(?-i:(?:[A-Z]{{1,5}}[ -]?)?\d(?:[ ./-]?(?:[A-Z]{{1,3}} ?)?\d){{2,30}}[A-Z]{{0,2}})(?![\w:]|[.,]\d){_NO_UNIT}"
+_LABELLED_SECRET = re.compile(
+    "|".join(
+        (
+            rf"{_ANY_PASSWORD}{_PURPOSE}(?:{_SEPARATOR}|{_IS})(?:[\"“„'`]([^\"“”'`\n]{{3,80}})[\"“”'`]|({_ODD_TOKEN}))",
+            rf"{_ANY_PASSWORD}(?<!words){_PURPOSE}(?:{_SEPARATOR}|{_IS})({_PLAIN_WORD}(?:[ -]{_PLAIN_WORD}){{0,5}}){_CLAUSE_END}",
+            rf"{_ANY_PASSWORD}(?:[是为は]|(?:{_SAME_CLAUSE}{_IS})| ?\|? ?)(\d{{4,}}+[a-z]*+){_NO_UNIT}",
+            rf"{_ANY_PASSWORD}{_SAME_CLAUSE}({_MIXED_TOKEN})",
+            rf"{_RECOVERY_PHRASE}{_PURPOSE}(?:{_SEPARATOR}|{_IS})([a-z]{{3,8}}(?:,? (?!{_JOINING_WORD}|the\b)[a-z]{{3,8}}\b){{11,23}})",
+            rf"{_ANY_KEY}{_PURPOSE}(?:{_SEPARATOR}|{_IS}| )[\"'`]?((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{7,200}}(?<!\.))",
+            rf"(?:{_CODE}|{_DOCUMENT_NUMBER}|{_KEYS}|\b(?:passport|id card|bank account(?=:? \d{{7}}))){_PURPOSE}(?:{_SEPARATOR}|{_IS}|[ ,|#-]{{1,3}})[\"'`*]*({_DIGITS})",
+            rf"\b(?:(?-i:PIN|TAN)|lock ?box|key ?(?:box|safe|pad))\b{_SAME_CLAUSE}(?=\d{{4}})({_BARE_NUMBER})",
+            rf"\b(?:opens|unlocks?|disarms?|entsperr\w+){_SAME_CLAUSE} (?:with|mit) (\d{{4,}}){_CLAUSE_END}",
+            rf"\b(?<!\d[ ./-])({_DIGITS}|{_MIXED_TOKEN}){_IS}(?:\w+ ){{1,3}}?(?:{_CODE}|{_PASSWORD})\b",
+        )
+    ),
+    re.IGNORECASE,
+)
+_FORMATTED_SECRET = re.compile(
+    r"://[^\s/:@]{0,200}:([^\s/@]{1,200})@"
+    rf"|({_KEY_FORMATS})"
+    r"|(?<![\w/.=?&#%@+-])((?=\w*[a-z])(?=\w*[A-Z])(?=(?:[A-Za-z]*+\d++){3})[A-Za-z\d]{24,}+)(?![\w/@])",
+    re.ASCII,
+)
+_SECRET_HINT = re.compile(
+    rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_ANY_PASSWORD}|{_RECOVERY_PHRASE}|key|token|secret|bearer|schlüssel",
+    re.IGNORECASE,
+)
+_DATE = re.compile(r"(?<![\w-])\d{4}-\d\d-\d\d(?![\d-])")
+
+
+def mask_secrets(text: str) -> str:
+    """Replace each secret with `SECRET_MARK`, and keep its label: "My PIN is [secret]"."""
+    return _replace_spans(text, sorted(_find_secrets(text)), SECRET_MARK)
 
 
 def find_credentials(text: str) -> list[tuple[int, int]]:
@@ -88,34 +146,57 @@ def has_credentials(text: str) -> bool:
 
 def redact_credentials(text: str) -> str:
     """Replace each credential and its label with "…"."""
-    redacted = ""
+    return _replace_spans(text, find_credentials(text), "…")
+
+
+def _replace_spans(text: str, spans: Iterable[tuple[int, int]], mark: str) -> str:
+    """Replace sorted spans with a mark. Those that overlap share one."""
+    kept = []
     position = 0
-    for start, end in find_credentials(text):
-        if end > position:
-            redacted += text[position : max(start, position)] + ("…" if start >= position else "")
-            position = end
-    return redacted + text[position:]
+    for start, end in spans:
+        if start >= position:
+            kept.append(text[position:start])
+        position = max(position, end)
+    return mark.join([*kept, text[position:]])
+
+
+def _find_secrets(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the [start, end) span of each secret without its label, in no particular order."""
+    text = _DATE.sub(lambda date: ";" * len(date[0]), text)  # Prompts are full of dates, and none is a secret.
+    matches = list(_FORMATTED_SECRET.finditer(text))
+    for start, end in _find_search_windows(text, _SECRET_HINT):
+        matches += _LABELLED_SECRET.finditer(text, start, end)
+
+    yield from (match.span(match.lastindex or 0) for match in matches)
+    yield from _find_accounts(text)
 
 
 def _scan_text(text: str) -> Iterator[tuple[int, int]]:
     """Yield the [start, end) span of each credential that a pattern finds, in no particular order."""
-    for start, end in _find_search_windows(text):
+    for start, end in _find_search_windows(text, _HINT):
         for pattern in (_LABELLED, _NEARBY):
             yield from (match.span() for match in pattern.finditer(text, start, end))
     for pattern in (_KNOWN_FORMAT, _RANDOM):
         yield from (match.span() for match in pattern.finditer(text))
+    yield from _find_accounts(text)
+
+
+def _find_accounts(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the spans of the card numbers and IBANs with a valid checksum."""
     yield from (match.span() for match in _CARD.finditer(text) if _is_card(re.sub(r"\D", "", match[0])))
-    yield from (match.span() for match in _IBAN.finditer(text) if _has_iban(match[0]))
+    for match in _IBAN.finditer(text):
+        if length := _measure_iban(match[0]):
+            yield match.start(), match.start() + length
 
 
-def _find_search_windows(text: str) -> Iterator[tuple[int, int]]:
+def _find_search_windows(text: str, hints: re.Pattern[str]) -> Iterator[tuple[int, int]]:
     """Yield the merged character spans around hints of a credential, such as three digits or "password".
 
     Only these are searched, because running the full patterns over a long text takes seconds.
     """
     start = 0
     end = 0
-    for hint in _HINT.finditer(text):
+    for hint in hints.finditer(text):
         if hint.start() - _BEFORE > end:
             if end:
                 yield start, end
@@ -131,10 +212,12 @@ def _is_card(digits: str) -> bool:
     return _CARD_ISSUER.fullmatch(digits) is not None and sum(value // 10 + value % 10 for value in doubled) % 10 == 0
 
 
-def _has_iban(text: str) -> bool:
-    """Return whether the text starts with a valid IBAN. Capitalised words may follow it."""
+def _measure_iban(text: str) -> int:
+    """Return the length of the valid IBAN that starts a text, or 0. Capitalised words may follow it."""
     groups = re.split(r"[ -]", text)
-    return any(_is_iban("".join(groups[:end])) for end in range(len(groups), 0, -1))
+    while groups and not _is_iban("".join(groups)):
+        groups.pop()
+    return len(" ".join(groups))
 
 
 def _is_iban(number: str) -> bool:

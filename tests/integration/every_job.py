@@ -79,9 +79,10 @@ def write_right_answer(messages: list[dict[str, str]]) -> str:
     return find_right_answer(schema, prompt) or json.dumps(_ANSWERS[str(schema)])
 
 
-async def prepare_runs() -> dict[Job[..., Any], JobRun]:
-    """Return a run of each job that has no ability test. Each makes one request."""
-    group = await Group.create(ana=_SAID, ben=f"{_SAID} I hate pizza, because it is greasy.")
+async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any], JobRun]:
+    """Return a run of each job that has no ability test. Each makes one request. `aside` extends their texts."""
+    said = _SAID + aside
+    group = await Group.create(ana=said, ben=f"{said} I hate pizza, because it is greasy.")
     for person in group.twins:
         await group.allow_everything(person)
     now = group.world.clock.now()
@@ -93,22 +94,22 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
-    match = MatchRequest(profile=profile, question="Sushi for dinner?", options=(), asked_at=now)
-    remark = OwnWords(Evidence(id="1", source="chat", quote=_SAID, whose="own"))
+    match = MatchRequest(profile=profile, question=f"Sushi for dinner?{aside}", options=(), asked_at=now)
+    remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
-        ANSWER_INQUIRY: ("Ana", "Who likes sushi?", [Source(id="1", text=_SAID)]),
-        SELECT_TARGETS: (chat, forget, [CommandTarget("1", _SAID, frozenset())]),
-        SUMMARISE: ([TurnSentence(id="1", at=now, text=_SAID)], "Ana"),
         TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
-        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
-        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=said)]),
+        SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
+        SUMMARISE: ([TurnSentence(id="1", at=now, text=said)], name),
+        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
+        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
-        WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
+        WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
-        READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),
+        READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE + aside)]),
         READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }
     return {

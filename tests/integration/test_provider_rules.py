@@ -12,11 +12,13 @@ import httpx
 import pytest
 
 from ingestion.entities.llm import GeminiExtractor
+from ingestion.extraction.job import build_extractor
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
 from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
+from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
 from tests.fakes.providers import (
     KEY,
@@ -33,6 +35,7 @@ from tests.fakes.providers import (
     Provider,
 )
 from tests.integration.every_job import TESTED_JOBS, JobRun, prepare_runs, write_right_answer
+from tests.profiles import NOW
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
@@ -124,6 +127,16 @@ async def measure(model: ProviderModel, streamed: bool) -> PricedCost:
     return cost
 
 
+def list_instructions() -> tuple[str, ...]:
+    """Return the product's constants that are a job's instructions."""
+    constants = []
+    for package in PRODUCT:
+        for path in (ROOT / package).rglob("prompts.py"):
+            module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
+            constants += [text for name, text in vars(module).items() if name.endswith("_PROMPT")]
+    return tuple(constants)
+
+
 def list_errors(*causes: str) -> list[tuple[Route, str]]:
     return [(route, cause) for route in PROTOCOLS for cause in causes if cause in route.server.errors]
 
@@ -154,6 +167,28 @@ async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs
         await extractor.close()
         assert mention.text == "Lisbon"
     assert "That does not fit" not in str(server.prompts)
+
+
+async def test_every_job_starts_with_constant_instructions_and_sends_no_secret(connect: Connect, runs: Runs) -> None:
+    server, model = connect(LOCAL, reply=None)
+    other_runs = await prepare_runs("Zoe", " My password is Tern-4471.")
+    for run in (*(job.test for job in TESTED_JOBS if job.test), *runs.values(), *other_runs.values()):
+        await run(model)
+
+    constants = list_instructions()
+    for prompt in server.prompts:
+        assert prompt.messages[0]["content"].endswith(constants)
+    assert "My password is [secret]." in str(server.prompts)
+    assert "4471" not in str(server.prompts)
+
+
+async def test_an_import_that_the_server_cuts_is_read_in_parts(connect: Connect) -> None:
+    server, model = connect(LOCAL, '{"statements": []}')
+    server.window = 4096
+    diary = SourceText(text="Sesame closes my throat.\n\n" + "We went for a walk.\n\n" * 600, written_at=NOW)
+    await build_extractor(model).extract([diary], Author(uid="ana", name="Ana"), ())
+    whole = [prompt for prompt, output in zip(server.prompts, server.outputs, strict=True) if output.read != 2048]
+    assert "Sesame closes my throat." in str(whole)
 
 
 @pytest.mark.parametrize(

@@ -93,3 +93,12 @@ async def test_settings_choose_the_embedder() -> None:
     assert isinstance(chosen, OpenAIEmbedder)
     assert (chosen.model, chosen.dimension) == ("other", 8)
     await chosen.close()
+
+
+async def test_the_endpoint_gets_no_secret() -> None:
+    with ModelEndpoint([], dimension=16) as endpoint:
+        embedder = OpenAIEmbedder(endpoint.base_url, "key", "some-model", 16)
+        await embedder.embed(["My PIN is 4711."])
+        await embedder.close()
+
+    assert endpoint.requests[0].body["input"] == ["My PIN is [secret]."]

@@ -9,6 +9,7 @@ from actors.profile import fold as profile_fold
 from ingestion.extraction.privacy import find_private_spans, is_private
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy
 from parley.records import Memory
 from parley.text.credentials import has_credentials, redact_credentials
 from tests.fakes.events import make_stated
@@ -89,3 +90,12 @@ def test_unmarked_credential_is_hidden_from_guests_and_rooms() -> None:
 def test_guest_cannot_retrieve_shared_credential(text: str, allowed: bool) -> None:
     memory = Memory(id="m", person="ana", text=text, metadata={"source": "document", "project": "trip"})
     assert RetrievalRequest("?", "s", "q", "ben", frozenset({"trip"})).allows(memory) is allowed
+
+
+def test_an_allergy_beside_a_credential_still_counts() -> None:
+    allergy = make_entry(Allergy(allergen="sesame"), quote="My PIN is 4711, and I am allergic to sesame.")
+    new = NewEvent(stream="twin/ana", key="a", occurred_at=allergy.stated_at, event=make_stated(allergy))
+    fold = profile_fold.ProfileFold("ana", "Ana", "UTC")
+    fold.read([StoredEvent(**new.model_dump(), version=1, recorded_at=allergy.stated_at, transaction_id="t")])
+    [limit] = profile_fold.drop_credential_entries(fold.profile).limits
+    assert limit.confidential

@@ -120,8 +120,8 @@ async def test_a_repeated_secret_is_kept_although_its_numbers_are_swapped(ana: A
     assert not (await ana.load_policy()).list_sayable()
 
 
-async def test_credentials_are_not_shown_and_a_single_line_needs_no_request(ana: Ana) -> None:
-    await ana.like("karting", "my password is hunter2!x")
+async def test_a_single_line_needs_no_request(ana: Ana) -> None:
+    await ana.like("karting")
     await ana.consolidate()
     assert not ana.llm.requests
 

@@ -117,8 +117,8 @@ async def test_a_private_span_hides_only_its_paragraph() -> None:
     assert passage.evidence.quote == POTTERY
 
 
-async def test_forgotten_memories_and_credentials_are_not_even_used_for_the_owner() -> None:
-    memories = [make_memory(KAYAK), make_memory("My bank password is quillon4471.", journal_id="note")]
+async def test_forgotten_memories_are_not_even_used_for_the_owner() -> None:
+    memories = [make_memory(KAYAK)]
     assert await retrieve(memories, retract(ids=[PAGE_ID]), use="advice") == ()
 
 

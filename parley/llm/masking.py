@@ -1,0 +1,55 @@
+"""Keep credentials and encoded data from providers. Every request to an LLM or a remote embedder passes here."""
+
+import json
+import re
+from collections.abc import Sequence
+
+from parley.ports import ChatMessage
+from parley.text.credentials import mask_secrets
+from parley.text.encoded import remove_encoded_data
+
+_STRUCTURE = re.compile(r'(^\[?\{".*\}\]?$|</?[a-z]+(?: [a-z]+="[\w :/+-]{0,20}")*/?>)', re.MULTILINE)
+"""A line of JSON, or a tag."""
+_JSON_STRING = re.compile(r'(?P<key>"\w+": ?)?(?P<value>"(?:[^"\\]++|\\.)*+")')
+
+
+def mask_text(text: str) -> str:
+    """Replace the encoded data and the secrets in a plain text with marks."""
+    return mask_secrets(remove_encoded_data(text))
+
+
+def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
+    """Mask all messages but the instructions, which are constants."""
+    return [
+        message if message.role == "system" else message.replace(content=_mask_content(message.content))
+        for message in messages
+    ]
+
+
+def _mask_content(content: str) -> str:
+    """Mask each text of a message on its own, so that its JSON and tags stay whole, and no label reaches the next."""
+    parts = _STRUCTURE.split(content)
+    return "".join(_JSON_STRING.sub(_mask_string, part) if _is_json(part) else mask_text(part) for part in parts)
+
+
+def _is_json(text: str) -> bool:
+    """Return whether a text is a JSON object or array."""
+    if not text.startswith(("{", "[")):
+        return False
+    try:
+        json.loads(text)
+    except (ValueError, RecursionError):
+        return False
+    return True
+
+
+def _mask_string(string: re.Match[str]) -> str:
+    """Mask the text of a JSON string, in which escapes hide line breaks. Its key counts as a label, like "password"."""
+    key = string["key"] or ""
+    text = key + json.loads(string["value"])
+    masked = mask_text(text)
+    if masked == text:
+        return string[0]
+
+    value = json.dumps(masked.removeprefix(key), ensure_ascii=False)
+    return key + value.replace("<", "\\u003c")  # It must not close a tag around it.
