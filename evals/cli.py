@@ -411,6 +411,21 @@ def my_model(
 
 
 @register
+def imports(
+    data: Data,
+    messages: Annotated[int, Option(min=100, help="In all ten files. Beyond 9,000, the chats repeat.")] = 9_000,
+    delay: Annotated[float, Option(min=0, help="Seconds that the scripted LLM takes for a call.")] = 10,
+    baseline: Annotated[
+        Path | None, Option(resolve_path=True, help="Also measure this checkout, with its .venv.")
+    ] = None,
+) -> Benchmark:
+    """Measure the calls, tokens and time of importing REALTALK's chats, with a scripted LLM."""
+    from evals.imports import print_result, run
+
+    return Benchmark(run, data, print_result, {"messages": messages, "delay_s": delay, "baseline": baseline})
+
+
+@register
 def footprint() -> Benchmark:
     """Measure a default server's start-up time, memory and idle CPU. --limit sets the rounds (3)."""
     from evals.footprint import run

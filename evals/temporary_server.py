@@ -41,6 +41,7 @@ class TemporaryServer:
         environment: Its environment variables.
         pid: The supervisor, from which all its processes except the embedded stores descend.
         url: Base URL of its API.
+        checkout: Another checkout of Parley to run, with its own `.venv`. Only `call` suits every version.
     """
 
     state: Path
@@ -48,6 +49,7 @@ class TemporaryServer:
     environment: Mapping[str, str]
     pid: int = 0
     url: str = ""
+    checkout: Path | None = None
 
     def start(self) -> None:
         """Start the server, wait until it is ready and point `api` at it."""
@@ -72,10 +74,12 @@ class TemporaryServer:
 
     def _run_command(self, command: str) -> None:
         """Run a `parley` command in this server's environment. Raise `ValueError` if it fails."""
-        environment = {**self.environment, "PYTHONPATH": str(REPOSITORY)}
+        folder = self.checkout or REPOSITORY
+        python = folder / ".venv/bin/python" if self.checkout else sys.executable
+        environment = {**self.environment, "PYTHONPATH": str(folder)}
         result = subprocess.run(
-            [sys.executable, "-m", "serving", command],
-            cwd=REPOSITORY,
+            [python, "-m", "serving", command],
+            cwd=folder,
             env=environment,
             capture_output=True,
             text=True,
@@ -145,6 +149,7 @@ def temporary_server(
     with_model: bool = False,
     endpoint: Mapping[str, str] | None = None,
     wait_s: float = _TIMEOUT_S,
+    checkout: Path | None = None,
 ) -> Generator[TemporaryServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
 
@@ -155,6 +160,7 @@ def temporary_server(
         with_model: Use the LLM that this process's environment configures.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
         wait_s: How long the client waits for a response, an import or a room.
+        checkout: See `TemporaryServer`.
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
     dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
@@ -168,7 +174,7 @@ def temporary_server(
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
 
     with Client(timeouts=Timeouts(request_s=wait_s, wait_s=wait_s, pause_s=0.1)) as api:
-        server = TemporaryServer(state, api, environment)
+        server = TemporaryServer(state, api, environment, checkout=checkout)
         failed = False
         try:
             server.start()
