@@ -274,11 +274,14 @@ class RecountScheduler:
         for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
             history = await self._load_room(room)
             ballot = history.current.ballots.get(person)
-            if ballot is None or ballot.importing:  # `follow_imports` watches it.
+            if ballot is None:
                 continue
+
             is_in_doubt = has_unread and may_have_topic(history.build_proposal(history.current))
-            if reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited):
-                await self._request_recount(history, person, derive_id("reading", person, history.current.number).hex)
+            has_news = reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited)
+            is_stale = _has_stopped_reading(ballot, reading) if ballot.importing else has_news
+            if is_stale:
+                await self._request_recount(history, person, _make_reading_key(person, history.current.bases[person]))
 
         if reading.is_long:
             return
@@ -327,10 +330,9 @@ class RecountScheduler:
         """
         for cast in await self.journal.list_ballots_awaiting_import():
             person = cast.event.ballot.person
-            reading = await check_reading(person)
-            goes_on = reading.is_awaited if cast.event.ballot.is_awaited else reading.is_long
-            if not goes_on:
-                await self._request_recount(await self._load_room(cast.stream), person, cast.id.hex)
+            if _has_stopped_reading(cast.event.ballot, await check_reading(person)):
+                key = _make_reading_key(person, cast.event.basis)
+                await self._request_recount(await self._load_room(cast.stream), person, key)
 
     async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
         """Tell a room that a person's profile has changed, so that it counts again. `key` makes a retry harmless."""
@@ -360,6 +362,16 @@ class RecountScheduler:
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
+
+
+def _has_stopped_reading(ballot: Ballot, reading: Reading) -> bool:
+    """Return whether a twin no longer reads what it was reading when it cast this ballot."""
+    return not (reading.is_awaited if ballot.is_awaited else reading.is_long)
+
+
+def _make_reading_key(person: str, basis: str) -> str:
+    """Return the key of the one recount that replaces a person's ballot with this `basis`, whoever requests it."""
+    return derive_id("reading", person, basis).hex
 
 
 def _comes_from_reading(event: Event) -> bool:

@@ -15,7 +15,8 @@ from memory.journal.uploads import NewFile
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.visibility import Reader
-from parley.events.twin import PreferenceStated
+from parley.errors import LlmOverBudget
+from parley.events.twin import PreferenceStated, WordsPosted
 from parley.identity import new_transaction, room_address, twin_address
 from parley.journal import NewEvent
 from parley.profile.entries import Statement
@@ -153,6 +154,21 @@ async def test_a_note_beside_a_history_is_awaited_while_it_can_be_read(ana: Memb
     room = await ana.count()
     assert room.status == "closed"
     assert room.result.provisional
+
+
+async def test_a_post_over_budget_does_not_prolong_the_wait(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
+    adapters = ana.harness.adapters
+    monkeypatch.setattr("actors.recording.Recorder.record", AsyncMock(side_effect=LlmOverBudget("It is spent.")))
+    post = WordsPosted(project=ana.uid, text="Good morning.")
+    new = NewEvent(stream=twin_address(ana.uid), key="post", occurred_at=adapters.clock.now(), event=post)
+    await adapters.journal.append([new], new_transaction())
+    await ana.queue.add_messages([str(new.id)])
+
+    await ana.upload(build_file("note", ana.uid, "It rained."))
+    assert (await ana.count()).status == "open"
+
+    await ana.finish_reading()
+    assert (await ana.count()).status == "closed"
 
 
 async def test_a_known_limit_vetoes_while_its_twin_reads(ana: Member) -> None:
