@@ -406,10 +406,10 @@ class TwinMemory:
             await self.commit(events, new_transaction())
         return result
 
-    async def has_held_entries(self) -> bool:
-        """Return whether entries that an LLM has imported have yet to be consolidated, and are not postponed."""
+    async def count_held_entries(self) -> int:
+        """Count the entries that an LLM has imported and that have yet to be consolidated, except postponed ones."""
         await self.catch_up()
-        return bool(self._consolidator.list_held())
+        return len(self._consolidator.list_held())
 
     async def observe(self, batch: Sequence[StoredEvent]) -> int:
         """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.

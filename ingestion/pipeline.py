@@ -9,10 +9,15 @@ Nothing here calls an LLM. With one, and for a bulk import, the person's text is
 import hashlib
 import logging
 import math
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import UTC, date, datetime
 
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
+from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
+from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
 from ingestion.steps.neighbours import cover_neighbours
 from ingestion.steps.parsing import build_author, parse_document, parse_original
@@ -20,10 +25,12 @@ from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import find_statements
 from ingestion.steps.stores import IngestionStores
-from ingestion.steps.writing import FileWriter, append_appointments
+from ingestion.steps.writing import FileWriter, append_appointments, measure_chunk
 from memory.journal.file_queries import AnsweredFile
-from memory.journal.uploads import FileContents, FileJob, FileKey
+from memory.journal.uploads import DailyText, FileJob, FileKey, FilePreview
 from parley.errors import RequestError, SyncError
+from parley.events.imports import ChunkImported
+from parley.journal import select
 from parley.people import Person
 from parley.records import Value
 from parley.system.concurrency import Backoff
@@ -125,8 +132,8 @@ class IngestionPipeline:
 
 def preview_file(
     name: str, data: bytes, person: Person, stores: IngestionStores, answers: tuple[AnsweredFile, ...] = ()
-) -> tuple[str, FileContents]:
-    """Parse a file without storing anything, and return its format label and a content summary.
+) -> FilePreview:
+    """Parse a file without storing anything, and return what an import would find.
 
     Raises:
         RejectedInputError: If it cannot be parsed.
@@ -145,4 +152,19 @@ def preview_file(
 
     events = build_document_events(document, upload, stores.wordpieces)
     items = DocumentItems(document, upload, stores.wordpieces)
-    return document.source, summarize_contents(document, upload, items, events)
+    texts = [trim_context(text) for item in document.items if (text := items.build_source(item))]
+    sizes = [(text.written_at, measure_source(text)) for text in texts]
+    if collect_sources(document, upload):
+        sizes += [(chunk.occurred_at, measure_chunk(chunk.event)) for chunk in select(events, ChunkImported)]
+
+    contents = summarize_contents(document, upload, items, events)
+    return FilePreview(source=document.source, contents=contents, own_text=_sum_by_day(sizes))
+
+
+def _sum_by_day(sizes: Iterable[tuple[datetime, int]]) -> tuple[DailyText, ...]:
+    """Add up texts, each given as its time and its characters. Empty ones do not count."""
+    days: defaultdict[date, list[int]] = defaultdict(list)
+    for written_at, chars in sizes:
+        if chars:
+            days[written_at.astimezone(UTC).date()].append(chars)
+    return tuple(DailyText(day=day, count=len(chars), chars=sum(chars)) for day, chars in days.items())

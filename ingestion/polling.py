@@ -9,7 +9,7 @@ from ingestion.pipeline import DONE, JobOutcome
 from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
 from memory.journal.documents import DocumentStore
-from memory.journal.uploads import NewFile, NewUpload
+from memory.journal.uploads import READ_ALL, NewFile, NewUpload, ReadingChoice
 from memory.postgres import Connection
 from parley.errors import IngestionError
 from parley.identity import new_transaction
@@ -20,7 +20,7 @@ _MAX_BATCHES = 200
 
 
 class ConnectorPoller:
-    """Runs polling jobs, given the connectors by kind."""
+    """Runs polling jobs, given the connectors by kind. What they fetch becomes uploads with this `reading`."""
 
     def __init__(
         self,
@@ -28,11 +28,13 @@ class ConnectorPoller:
         documents: DocumentStore,
         connectors: Mapping[str, Connector],
         calendars: LiveCalendars | None = None,
+        reading: ReadingChoice = READ_ALL,
     ) -> None:
         self._connections = connections
         self._documents = documents
         self._connectors = connectors
         self._calendars = calendars
+        self._reading = reading
 
     async def poll(self, name: ConnectionKey) -> JobOutcome:
         """Fetch and store everything new for a connection.
@@ -92,6 +94,6 @@ class ConnectorPoller:
             nonlocal is_current
             is_current = await self._connections.record_poll(connection, polled, fetched.cursor, is_last=is_last)
 
-        upload = NewUpload(polled.person, None, files, new_transaction(), connection=polled.path)
+        upload = NewUpload(polled.person, None, files, new_transaction(), connection=polled.path, reading=self._reading)
         await self._documents.create_upload(upload, advance)
         return is_current

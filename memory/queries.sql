@@ -299,7 +299,7 @@ ORDER BY u.uploaded_at DESC, f.number DESC LIMIT %(limit)s OFFSET %(offset)s;
 -- The files of a person's latest uploads that have unclear authors or a link to another file, as `FileStatus`, oldest first.
 -- name: doubtful_files
 SELECT found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'), name, sha256, state,
-       code, reason, source, items, done, cautions, 0, 0
+       code, reason, source, items, done, cautions, 0, 0, true, has_held_entries
 FROM (SELECT id, uploaded_at FROM upload u WHERE person = %(person)s
       ORDER BY uploaded_at DESC, (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) DESC LIMIT %(uploads)s) latest,
      LATERAL (SELECT * FROM upload_file WHERE upload = latest.id OFFSET 0) f
@@ -642,9 +642,9 @@ VALUES (%(person)s, %(sha256)s, %(name)s, %(media_type)s, %(size)s, %(project)s,
 ON CONFLICT (person, sha256) DO UPDATE SET project = coalesce(document.project, excluded.project);
 
 -- name: put_upload
-INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, since_version)
+INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, reading, read_since, since_version)
 VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s,
-        coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
+        %(reading)s, %(read_since)s, coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
 ON CONFLICT DO NOTHING;
 
 -- name: last_accepted
@@ -777,6 +777,7 @@ WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND versio
 UPDATE upload_file f SET state = 'ingested', reason = NULL FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND f.version = %(version)s
   AND u.id = f.upload
+  AND NOT EXISTS (SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting' AND q.sha256 = f.sha256)
 RETURNING u.person;
 
 -- Returns a row if any of the person's files is queued or being read.
@@ -811,7 +812,7 @@ GROUP BY source, state
 ORDER BY source, state;
 
 -- name: upload
-SELECT id, person, project, uploaded_at, left_out, connection FROM upload WHERE id = %(id)s;
+SELECT id, person, project, uploaded_at, left_out, connection, reading, read_since FROM upload WHERE id = %(id)s;
 
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),
@@ -819,7 +820,8 @@ SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_
        (SELECT count(*) FROM text_queue q JOIN upload u USING (person)
         WHERE u.id = f.upload AND q.state = 'failed' AND q.sha256 = f.sha256),
        CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))
-            ELSE 0 END
+            ELSE 0 END,
+       version IS NOT NULL OR state = 'failed', has_held_entries
 FROM upload_file f WHERE upload = %(id)s ORDER BY place;
 
 -- A file's text follows its document event, so the search usually ends at once. A calendar's text differs in every export.

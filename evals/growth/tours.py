@@ -199,6 +199,7 @@ def imports(team: Team) -> None:
     upload = team.visit("upload", person=ANA, files={"files": (f"{word}.md", new)})["upload_id"]
     team.visit("get_upload", id=upload)
     team.visit("get_upload: review", id=upload, review=True)
+    team.visit("change_reading", id=upload, state="running")
     team.visit("change_release", source=upload, projects={PROJECT: True})
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
     team.visit("change_document: replaces", sha256=sha256(new).hexdigest(), replaces={sha256(old).hexdigest(): True})

@@ -180,7 +180,7 @@ class FileWriter:
             self._progress.track(events)
             if is_queued:
                 new = [chunk for chunk in select(events, ChunkImported) if chunk not in known]
-                sizes = {str(chunk.id): size for chunk in new if (size := _measure_chunk(chunk.event))}
+                sizes = {str(chunk.id): size for chunk in new if (size := measure_chunk(chunk.event))}
                 await add_texts(connection, person, sizes, "waiting" if document.deferred else "offline")
 
         await self._journal.transact(self._file.stream, note_known, self._job.transaction_id, queue_new)
@@ -242,7 +242,7 @@ def _list_private_quotes(stated: Sequence[NewEvent[PreferenceStated]]) -> list[B
     return [(span.start, span.end) for span in spans if span]
 
 
-def _measure_chunk(chunk: ChunkImported) -> int:
+def measure_chunk(chunk: ChunkImported) -> int:
     """Return the length of the text that extraction reads in a chunk. Of a calendar, that is only the notes."""
     if chunk.is_calendar:
         return sum(note.end - note.start for note in chunk.notes)

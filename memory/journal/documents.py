@@ -14,6 +14,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job, enqueue_entity_job_if_idle
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from memory.journal.reading import UnfinishedUpload, summarise_reading
+from memory.journal.reading_choice import choose_reading, start_reading_if_allowed
 from memory.journal.text_queue import READ_TEXT_TASK, schedule_reading
 from memory.journal.uploads import (
     READ_FILE_TASK,
@@ -25,6 +26,7 @@ from memory.journal.uploads import (
     JournalledFile,
     NewFile,
     NewUpload,
+    ReadingChoice,
     SourceProgress,
     StoredDocument,
     StoredUpload,
@@ -78,6 +80,8 @@ class DocumentStore:
             "at": await self.next_timestamp(upload.person, self._clock.now()),
             "transaction_id": upload.transaction_id,
             "connection": upload.connection,
+            "reading": upload.reading.state,
+            "read_since": upload.reading.since,
             "left_out": [_sanitise_reason(reason) for reason in upload.left_out],
         }
         rows: list[dict[str, Any]] = [shared | _build_file_row(file, place) for place, file in enumerate(files)]
@@ -315,7 +319,7 @@ class DocumentStore:
         if row is None:
             raise RequestError(f"There is no upload {upload!r}.", 404, "Upload files first: POST /upload.")
 
-        id, person, project, uploaded_at, left_out, connection = row
+        id, person, project, uploaded_at, left_out, connection, reading, read_since = row
         file_rows = await self._postgres.fetch_all("upload_files", id=upload)
         files = tuple(parse_row(FileRecord, values) for _, *values in file_rows)
         return StoredUpload(
@@ -326,7 +330,12 @@ class DocumentStore:
             left_out=left_out,
             files=files,
             connection=connection,
+            reading=ReadingChoice(state=reading, since=read_since),
         )
+
+    async def choose_reading(self, upload: str, choice: ReadingChoice) -> None:
+        """Start, pause or stop the reading of an upload, or change its period. Safe to repeat."""
+        await self._postgres.run(lambda connection: choose_reading(connection, upload, choice))
 
     async def list_contributing_files(self, upload: str) -> set[str]:
         """Return the SHA-256 of each file of an upload that held something which the journal lacked."""
@@ -394,7 +403,8 @@ class DocumentStore:
 
 
 async def _schedule_waiting_text(connection: Connection, file: FileKey) -> None:
-    """Queue the job that reads the text of a file's owner, if any is waiting."""
+    """Queue the job that reads the text of a file's owner, if any is waiting or may now start."""
+    await start_reading_if_allowed(connection, file.upload)
     cursor = await connection.execute(SQL["owner_with_waiting_text"], dict(file))
     if owner := await cursor.fetchone():
         await schedule_reading(connection, owner[0])

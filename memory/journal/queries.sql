@@ -268,11 +268,17 @@ FROM decision own WHERE id = ANY(%(ids)s);
 
 -- Returns a row for each text that is new to the queue.
 -- name: add_to_text_queue
-WITH added AS (
+WITH given AS MATERIALIZED (
+    SELECT id, chars, version, payload, occurred_at, transaction_id
+    FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS given (id, chars) JOIN event USING (id)
+), choice AS MATERIALIZED (
+    SELECT transaction_id, reading, read_since FROM upload
+    WHERE person = %(person)s AND transaction_id = ANY(ARRAY(SELECT DISTINCT transaction_id FROM given)) FOR NO KEY UPDATE
+), added AS (
     INSERT INTO text_queue (person, id, version, sha256, written_at, chars, is_bulk, state, transaction_id)
-    SELECT %(person)s, e.id, e.version, e.payload ->> 'sha256', e.occurred_at, given.chars,
-           e.payload @> '{"is_bulk": true}', %(state)s, e.transaction_id
-    FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS given (id, chars) JOIN event e USING (id)
+    SELECT %(person)s, id, version, payload ->> 'sha256', occurred_at, chars, payload @> '{"is_bulk": true}',
+           CASE WHEN %(state)s = 'waiting' THEN chosen_state(reading, read_since, occurred_at) ELSE %(state)s END, transaction_id
+    FROM given LEFT JOIN choice USING (transaction_id)
     ON CONFLICT DO NOTHING
     RETURNING transaction_id, chars
 ), counted AS (
@@ -347,7 +353,8 @@ DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);
 UPDATE text_queue SET state = %(state)s WHERE id = ANY(%(ids)s::uuid[]);
 
 -- name: move_queued_texts
-UPDATE text_queue SET state = %(state)s WHERE person = %(person)s AND state = %(old)s;
+UPDATE text_queue SET state = %(state)s
+WHERE person = %(person)s AND state = %(old)s AND (written_at AT TIME ZONE 'UTC')::date >= coalesce(%(since)s::date, '-infinity');
 
 -- name: set_file_aside
 UPDATE text_queue SET state = 'failed' WHERE person = %(person)s AND sha256 = %(sha256)s AND state IN ('waiting', 'again');
@@ -404,6 +411,50 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s
 -- name: measure_text_queue
 SELECT sha256, sum(chars), bool_or(is_bulk) FROM text_queue
 WHERE person = %(person)s AND state = %(state)s AND sha256 IS NOT NULL GROUP BY sha256;
+
+-- name: measure_text_by_day
+SELECT state, (written_at AT TIME ZONE 'UTC')::date AS day, count(*), sum(chars) FROM text_queue
+WHERE person = %(person)s AND state = ANY(%(states)s) AND sha256 = ANY(%(files)s) GROUP BY state, day;
+
+-- An upload that has no other files follows, or importing it again would bring its own choice back.
+-- name: choose_reading
+WITH files AS (SELECT sha256 FROM upload_file WHERE upload = %(upload)s)
+UPDATE upload u SET reading = %(state)s, read_since = %(since)s
+WHERE id = ANY(ARRAY(SELECT DISTINCT upload FROM upload_file JOIN files USING (sha256)))
+  AND person = (SELECT person FROM upload WHERE id = %(upload)s)
+  AND NOT EXISTS (SELECT sha256 FROM upload_file WHERE upload = u.id EXCEPT SELECT sha256 FROM files)
+RETURNING person;
+
+-- name: lock_upload_to_start
+SELECT person FROM upload u
+WHERE id = %(upload)s
+  AND (reading = 'ask' OR EXISTS (SELECT FROM text_queue WHERE person = u.person AND state IN ('paused', 'skipped')))
+FOR NO KEY UPDATE;
+
+-- name: unjournaled_file
+SELECT FROM upload_file WHERE upload = %(upload)s AND state IN ('queued', 'reading') AND version IS NULL LIMIT 1;
+
+-- name: apply_reading_choice
+UPDATE text_queue q SET state = chosen_state(u.reading, u.read_since, q.written_at) FROM upload u
+WHERE u.id = %(upload)s AND q.person = %(person)s AND q.sha256 IN (SELECT sha256 FROM upload_file WHERE upload = %(upload)s)
+  AND q.state = ANY(%(states)s) AND q.state <> chosen_state(u.reading, u.read_since, q.written_at);
+
+-- name: start_small_import
+WITH paused AS (
+    SELECT id, chars FROM text_queue
+    WHERE person = %(person)s AND state = 'paused' AND sha256 IN (SELECT sha256 FROM upload_file WHERE upload = %(upload)s))
+UPDATE text_queue SET state = 'waiting'
+WHERE id IN (SELECT id FROM paused) AND (SELECT sum(chars) FROM paused) <= %(large_chars)s
+  AND (SELECT reading FROM upload WHERE id = %(upload)s) = 'ask';
+
+-- A file is being read again once any of its text is due. If another upload brought that text, it `shares_later`.
+-- name: reopen_files
+UPDATE upload_file f
+SET state = 'reading', shares_later = f.shares_later OR (u.project IS NOT NULL AND due.transaction_id <> f.transaction_id)
+FROM upload u, (
+    SELECT DISTINCT sha256, transaction_id FROM text_queue
+    WHERE person = %(person)s AND state = 'waiting' AND sha256 IN (SELECT sha256 FROM upload_file WHERE upload = %(upload)s)) due
+WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = due.sha256 AND f.version IS NOT NULL;
 
 -- name: items_beyond
 -- For each of these files, one of its messages, posts or pages that is not among `items`.

@@ -1,11 +1,11 @@
 """Stores which of a person's texts no LLM has read. A text is a message, an imported item or a chunk of a document."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal
 
 from memory.jobs import NewJob, enqueue, expedite_job
-from memory.journal.uploads import FileKey
+from memory.journal.uploads import DailyText, FileKey
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.events.twin import PreferenceStated
 from parley.identity import twin_address
@@ -81,7 +81,8 @@ async def schedule_reading(connection: Connection, person: str) -> None:
 async def add_texts(connection: Connection, person: str, sizes: Mapping[str, int], state: TextState) -> int:
     """Put texts into a person's queue in this state, and return how many were new to it.
 
-    `sizes` has the length of each in characters, by journal ID.
+    `sizes` has the length of each in characters, by journal ID. In place of `waiting`, a text gets the state that
+    was chosen for its upload.
     """
     values = {"person": person, "ids": [*sizes], "chars": [*sizes.values()], "state": state}
     return (await connection.execute(SQL["add_to_text_queue"], values)).rowcount if sizes else 0
@@ -93,9 +94,12 @@ async def mark_texts(connection: Connection, ids: Collection[str], state: TextSt
     await connection.execute(query, {"ids": [*ids], "state": state})
 
 
-async def move_texts(connection: Connection, person: str, old: TextState, state: TextState) -> None:
-    """Move all of a person's texts from the state `old` to `state`. If any moved, queue the job that reads them."""
-    moved = await connection.execute(SQL["move_queued_texts"], {"person": person, "old": old, "state": state})
+async def move_texts(
+    connection: Connection, person: str, old: TextState, state: TextState, since: date | None = None
+) -> None:
+    """Move a person's texts, or those `since` a day, from the state `old` to `state`, and have their queue read."""
+    values = {"person": person, "old": old, "state": state, "since": since}
+    moved = await connection.execute(SQL["move_queued_texts"], values)
     if moved.rowcount:
         await schedule_reading(connection, person)
 
@@ -124,9 +128,9 @@ class TextQueue:
         """Give the texts with these journal IDs another state. None takes them off the queue."""
         await self._postgres.run(lambda connection: mark_texts(connection, ids, state))
 
-    async def move(self, old: TextState, state: TextState) -> None:
-        """Move all texts in the state `old` to `state`. If any moved, queue the job that reads them."""
-        await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state))
+    async def move(self, old: TextState, state: TextState, since: date | None = None) -> None:
+        """Move all texts, or those `since` a day, from the state `old` to `state`, and have the queue read."""
+        await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state, since))
 
     async def list_messages(self) -> list[QueuedText]:
         """List a batch of waiting messages in the order of writing, since each may amend the one before."""
@@ -238,3 +242,13 @@ class TextQueue:
         """Count the characters of the queued texts in this state, by the SHA-256 of their file."""
         rows = await self._postgres.fetch_all("measure_text_queue", person=self._person, state=state)
         return {sha256: parse_row(TextAmount, row) for sha256, *row in rows}
+
+    async def measure_days(self, files: Collection[str], *states: TextState) -> dict[TextState, list[DailyText]]:
+        """Count the texts that the files with these hashes have in each of the `states`, by their day."""
+        rows = await self._postgres.fetch_all(
+            "measure_text_by_day", person=self._person, files=[*files], states=[*states]
+        )
+        days: dict[TextState, list[DailyText]] = {state: [] for state in states}
+        for state, *row in rows:
+            days[state].append(parse_row(DailyText, row))
+        return days

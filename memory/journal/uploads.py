@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal, override
 
 from pydantic import Field, computed_field
@@ -35,6 +35,29 @@ _CAUTIONS: dict[Caution, str] = {
         "in case one repeats a secret."
     ),
 }
+
+
+type ReadingState = Literal["ask", "running", "paused", "stopped"]
+"""`ask` is `paused` for a large import, and `running` for any other."""
+
+
+class ReadingChoice(Value):
+    """Whether the LLM may read an upload, and the first day (UTC) of the text that it reads. None is all of it."""
+
+    state: ReadingState = "running"
+    since: date | None = None
+
+
+READ_ALL = ReadingChoice()
+ASK_IF_LARGE = ReadingChoice(state="ask")
+
+
+class DailyText(Value):
+    """The `count` of some texts that were written on one day (UTC), and the characters that they take in requests."""
+
+    day: date
+    count: int
+    chars: int
 
 
 @dataclass(frozen=True)
@@ -73,6 +96,7 @@ class NewUpload:
         transaction_id: The correlation ID, from which the upload's ID is derived.
         left_out: Which archive members were skipped, and why.
         connection: The `kind/name` of the connected source they came from, if any.
+        reading: What the LLM may read of them.
     """
 
     person: PersonId
@@ -81,6 +105,7 @@ class NewUpload:
     transaction_id: str
     left_out: Sequence[str] = ()
     connection: str | None = None
+    reading: ReadingChoice = READ_ALL
 
 
 class StoredDocument(Value):
@@ -166,6 +191,14 @@ class FileContents(Value):
         return ["Nothing in it was read as your own words, so no statement of yours was extracted."]
 
 
+class FilePreview(Value):
+    """What a dry run found in a file: its format label, its contents, and the text that an LLM would read."""
+
+    source: str
+    contents: FileContents
+    own_text: tuple[DailyText, ...]
+
+
 class FileRecord(FileContents):
     """The progress and result of reading one file.
 
@@ -177,6 +210,8 @@ class FileRecord(FileContents):
         done: How many of them are in the journal.
         unread: On how many of its messages or passages the LLM has failed.
         unprojected: How many items are journaled but not embedded.
+        is_journaled: No more of it will be stored.
+        has_held_entries: Its entries have yet to be consolidated.
     """
 
     name: str
@@ -190,6 +225,8 @@ class FileRecord(FileContents):
     cautions: tuple[Caution, ...] = Field(default=(), exclude=True)
     unread: int = Field(default=0, exclude=True)
     unprojected: int = Field(default=0, exclude=True)
+    is_journaled: bool = Field(default=True, exclude=True)
+    has_held_entries: bool = Field(default=False, exclude=True)
 
     @override
     def list_warnings(self) -> list[str]:
@@ -210,11 +247,17 @@ class StoredUpload(Value):
     left_out: tuple[str, ...]
     files: tuple[FileRecord, ...]
     connection: str | None = None
+    reading: ReadingChoice = READ_ALL
 
     @property
     def source(self) -> str:
         """The ID by which it is released: its own, or that of the connection that fetched it."""
         return identify_connection(self.connection) if self.connection else self.id
+
+    @property
+    def is_journaled(self) -> bool:
+        """Whether all of its text is stored, so that its amount is known."""
+        return all(file.is_journaled for file in self.files)
 
     @property
     def is_done(self) -> bool:

@@ -762,8 +762,6 @@ class FileStatus(Model):
     """It is unclear which of its authors the person is."""
     warning: str | None = None
     """Set if nothing was extracted, a question is open, or something was removed or not read."""
-    progress: ImportProgress | None = None
-    """Set while a parsed file is being imported."""
 
 
 class FindingOut(Model):
@@ -873,15 +871,20 @@ class ImportOut(Model):
 
 
 class ImportProgress(Model):
-    """What an import is doing, and a rough estimate of what it still needs."""
+    """What an import is doing, and a rough estimate of what it still needs. Text counts once it is stored."""
 
-    stage: Literal["journal", "extraction", "embedding"]
-    """Storing the text, reading it for profile entries, or making it searchable by meaning."""
+    stage: Literal["journal", "extraction", "consolidation", "embedding"]
+    """Storing the text, reading it for profile entries, comparing those with the profile, or making the text
+    searchable by meaning.
+    """
     seconds_left: int
+    """Without any wait for the LLM or the allowance."""
     tokens_left: int
     """LLM input and output tokens. 0 in offline mode."""
     cost_left: float | None
     """Their price in US dollars. Null if it is unknown."""
+    extra_days: int
+    """How often it has to wait for the allowance to renew, at 00:00 UTC."""
 
 
 class Inbox(Model):
@@ -1400,6 +1403,23 @@ class OwnVeto(Model):
     option: str
     label: str
     evidence: parley.records.Evidence | None
+
+
+class PeriodEstimate(Model):
+    """What it takes to read and consolidate the unread text of one period."""
+
+    since: date | None
+    """Its first day. Null for all of the text."""
+    texts: int
+    """The number of messages and passages."""
+    tokens: int
+    """LLM input and output tokens. 0 in offline mode."""
+    cost: float | None
+    """Their price in US dollars. Null if it is unknown."""
+    seconds: int
+    """Without any wait for the allowance."""
+    extra_days: int
+    """How often it has to wait for the allowance to renew, at 00:00 UTC."""
 
 
 class Person(Model):
@@ -2015,6 +2035,17 @@ class Ratings(Model):
     voice: float | None
 
 
+class ReadingEstimate(Model):
+    """Rough figures for text that has yet to be read. A reasoning model needs more."""
+
+    model: str | None
+    """The LLM that would read it. Null in offline mode."""
+    periods: list[PeriodEstimate]
+    """All of the text, and then ever shorter periods."""
+    tokens_left_today: int
+    """What is left of the allowance for imports."""
+
+
 class Recommendation(Model):
     """One option, with its score and the evidence for it."""
 
@@ -2117,16 +2148,9 @@ class ReportSection(Model):
 class RereadingOut(Model):
     """The imports that no LLM has read yet, and an estimate for reading them."""
 
-    model: str
-    """The LLM that would read them."""
     files: int
     running: bool
-    input_tokens: int
-    output_tokens: int
-    cost: float | None
-    """In US dollars; null if the model's prices are unknown."""
-    tokens_left_today: int
-    """Beyond that, reading waits for the next day."""
+    estimate: ReadingEstimate
 
 
 class ReviewedFile(Model):
@@ -2610,10 +2634,20 @@ class UploadStatus(Model):
     """Null for a dry run, which stores nothing."""
     person: str
     done: bool
-    """Whether every file has been ingested or has failed."""
+    """Whether every file has been ingested or has failed. Text may be left: see `reading`."""
     left_out: list[str] = Field(default_factory=list)
     """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
+    progress: ImportProgress | None = None
+    """Set until it is `done`."""
+    reading: Literal["running", "paused", "stopped"] | None = None
+    """`paused`: text waits for you. `stopped`: only skipped text is left. Null if none is left."""
+    since: date | None = None
+    """The LLM reads only what was written on or after this day (UTC)."""
+    estimate: ReadingEstimate | None = None
+    """For the text that is left while it is paused or stopped, once all is stored. A dry run with an LLM estimates
+    all of its text, even what was imported before.
+    """
     cost: parley.cost.PricedCost | None = None
     review: UploadReview | None = None
     """Only on request."""

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, Literal
 
 import parley.attributes
@@ -294,7 +294,7 @@ class Operations:
         """
 
     @operation("PUT", "/people/{uid}/rereading")
-    def set_rereading(self, uid: str, *, running: bool) -> None:
+    def set_rereading(self, uid: str, *, running: bool, since: date | None = NOT_GIVEN) -> None:
         """Start, continue or pause reading offline imports with the LLM.
 
         Corrections stay, and nothing forgotten returns.
@@ -1004,6 +1004,16 @@ class Operations:
         DELETE /uploads/{id} undoes the import.
         """
 
+    @operation("PATCH", "/uploads/{id}/reading")
+    def change_reading(
+        self, id: str, *, state: Literal["running", "paused", "stopped"], since: date | None = NOT_GIVEN
+    ) -> None:
+        """Start, pause, resume or stop the reading of an upload, or choose its period.
+
+        After a pause or a stop, the requests in progress are finished, and what was read is consolidated and
+        kept. The rest can be searched, and can be read later.
+        """
+
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
         self,
@@ -1013,12 +1023,14 @@ class Operations:
         dry_run: bool = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
         release_to: Sequence[str] = NOT_GIVEN,
+        reading: Literal["running", "ask", "paused"] = NOT_GIVEN,
+        since: date | None = NOT_GIVEN,
     ) -> models.UploadOut | models.UploadStatus:
         """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
         Your twin speaks from them only in the projects of `release_to`, or in the `project` with which you
         share them. An unreadable file is reported and does not stop the others. If none is readable, the
-        response is a 4xx.
+        response is a 4xx. Without an LLM, reading is free, and `reading` and `since` are ignored.
         """
 
     @operation(

@@ -137,15 +137,18 @@ class ProfileDifference:
     ended: list[ProfileEntry]
 
 
-async def build_review(services: Services, upload: StoredUpload) -> UploadReview:
-    """Review the finished files of an upload against the present state of its owner's twin."""
+async def build_review(services: Services, upload: StoredUpload, *, is_all_read: bool) -> UploadReview:
+    """Review the finished files of an upload against the present state of its owner's twin.
+
+    Only if its text `is_all_read` does the review say which files added nothing.
+    """
     person = upload.person
     twin = services.twin(upload.person)
     files = {file.sha256: file for file in upload.files if file.state == "ingested"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
     replacements = await list_replacements(services, person, files.keys())
     replacing = {link.newer for link in replacements if link.state == "replaced" and link.removed}
-    others = [file for file in files.values() if file.sha256 not in replacing]
+    others = [file for file in files.values() if is_all_read and file.sha256 not in replacing]
 
     new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)

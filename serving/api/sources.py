@@ -4,7 +4,7 @@ import asyncio
 import secrets
 from collections import Counter, defaultdict
 from contextlib import suppress
-from datetime import datetime
+from datetime import date, datetime
 from typing import TYPE_CHECKING, Annotated, Any
 
 from cryptography.fernet import InvalidToken
@@ -13,18 +13,20 @@ from pydantic import ConfigDict, Field, HttpUrl
 from ingestion.connectors.kinds import CONNECTOR_KINDS, ConnectionSpec, list_setup_steps, validate_connection
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.journal.connections import ConnectionKey, SourceConnection
-from memory.journal.text_queue import TextAmount, TextQueue
+from memory.journal.text_queue import TextQueue
+from memory.journal.uploads import DailyText
 from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.profile.sources import identify_connection
 from parley.records import Value
 from parley.settings import Settings
+from serving.api.import_estimates import Estimator, ReadingEstimate
 from serving.api.monitoring import DeadLetterOut, present_dead_letter
 from serving.api.operation import operation, route
 from serving.api.releases import MAX_PROJECTS, RELEASE_TO, explain_unreleased, release_only_to
 from serving.api.schema import Credential, Offset, Schema, Uid
 from serving.api.settings import require_llm
-from serving.api.uploads import UploadStatus, estimate_cost, list_uploads
+from serving.api.uploads import SINCE, UploadStatus, list_uploads
 from serving.auth.access import Access
 from serving.auth.encryption import build_cipher
 from serving.auth.rules import is_self
@@ -115,18 +117,15 @@ class RereadingIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"running": True}]})
     running: bool
+    since: date | None = Field(None, description=SINCE)
 
 
 class RereadingOut(Schema):
     """The imports that no LLM has read yet, and an estimate for reading them."""
 
-    model: str = Field(description="The LLM that would read them.")
     files: int
     running: bool
-    input_tokens: int
-    output_tokens: int
-    cost: float | None = Field(description="In US dollars; null if the model's prices are unknown.")
-    tokens_left_today: int = Field(description="Beyond that, reading waits for the next day.")
+    estimate: ReadingEstimate
 
 
 class IngestionOut(Schema):
@@ -201,26 +200,19 @@ async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | No
     This sends nothing to the LLM.
     """
     adapters = services.adapters
-    llm = services.adapters.llm
-    if not llm.name:
+    if not adapters.llm.name:
         return None
 
     queue = TextQueue(adapters.postgres, uid)
     queued = await queue.measure("again")
-    unjudged = await adapters.documents.measure_unjudged_files(uid)
-    unread = {sha256: TextAmount(chars=chars, is_bulk=False) for sha256, chars in unjudged.items()}
-    files = queued or (await queue.measure("offline") | unread)
-    cost = estimate_cost(files.values())
+    files = queued or await queue.measure("offline")
+    state = "again" if queued else "offline"
+    days = (await queue.measure_days(files, state))[state]
 
-    return RereadingOut(
-        model=llm.name,
-        files=len(files),
-        running=bool(queued),
-        input_tokens=cost.tokens_read,
-        output_tokens=cost.tokens_written,
-        cost=llm.compute_dollars(cost),
-        tokens_left_today=await adapters.ledger.get_allowance_left(uid),
-    )
+    estimator = await Estimator.load(adapters, uid)
+    unjudged = {} if queued else await adapters.documents.measure_unjudged_files(uid)
+    days += [DailyText(day=estimator.today, count=1, chars=chars) for chars in unjudged.values()]  # in every period
+    return RereadingOut(files=len({*files, *unjudged}), running=bool(queued), estimate=estimator.estimate_periods(days))
 
 
 @route("PUT /people/{uid}/rereading", status=204, errors=[404, 409])
@@ -235,7 +227,7 @@ async def set_rereading(services: Services, access: Access, uid: Uid, body: Rere
     if body.running:
         await access.spend("uploads")
         require_llm(services.adapters.llm.settings)
-        await queue.move("offline", "again")
+        await queue.move("offline", "again", body.since)
         if await services.adapters.documents.leave_speakers_to_llm(uid):
             await services.hosts.reattribute(uid)
     else:

@@ -1,27 +1,24 @@
 """Uploads: store, follow, review and erase them, and say who wrote a file or which one it replaces."""
 
-import math
-from collections.abc import AsyncGenerator, Collection, Mapping, Sequence
+from collections.abc import AsyncGenerator, Mapping, Sequence
 from contextlib import suppress
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated, BinaryIO, Literal
 
 from pydantic import ConfigDict, Field
 
-from ingestion.extraction.grounding import ExtractionResponse
-from ingestion.extraction.llm import MAX_BATCH_CHARS
-from ingestion.extraction.prompts import SYSTEM_PROMPT
+from actors.twin_memory import TwinMemory
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.listings import Listings
-from memory.journal.text_queue import TextAmount, TextQueue
-from memory.journal.uploads import FileRecord, NewUpload, StoredUpload
-from parley.cost import Cost, PricedCost
+from memory.journal.text_queue import TextQueue, TextState
+from memory.journal.uploads import READ_ALL, DailyText, NewUpload, ReadingChoice, StoredUpload
+from parley.cost import PricedCost
 from parley.errors import RequestError
 from parley.identity import PersonId, new_transaction
-from parley.llm.type_notation import describe_schema
 from parley.people import Person
 from parley.profile.extraction import Author
 from parley.profile.sources import identify_source
+from serving.api.import_estimates import Estimator, ImportProgress, ReadingEstimate
 from serving.api.import_review import (
     UploadReview,
     build_review,
@@ -36,24 +33,15 @@ from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
 from serving.file_parts import read_parts, store_part
-from serving.llm_connection import ActiveLlm
 from serving.services import Services
 
 MAX_FILES = 200
+SINCE = "The LLM reads only what was written on or after this day (UTC)."
 _EXCERPT_CONTEXT_BYTES = 1_500  # on each side of a quote
 _MAX_QUOTE_BYTES = 100_000
 
-# For estimates of time and cost.
-_JOURNAL_S_PER_ITEM = 0.0005
-_EMBEDDING_S_PER_ITEM = 0.004
-_LLM_S_PER_CHAR = 1e-3
-_OFFLINE_S_PER_CHAR = 1e-5
-_CHARS_PER_TOKEN = 4
-_CONSOLIDATION_PER_CHAR = 0.25
-_OUTPUT_PER_CHAR = 0.15
-_OUTPUT_CHARS_PER_REQUEST = 400
-
 type NamedFile = tuple[str, BinaryIO]
+_Reading = Literal["running", "paused", "stopped"]
 _BytePosition = Annotated[int, Field(ge=0, lt=2**31)]
 _Sha256 = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 _WithReview = Annotated[bool, Field(description="Add the `review`, which takes longer.")]
@@ -81,15 +69,12 @@ class UploadOut(Schema):
     notice: str | None = Field(default=None, description="Set if it is neither released to a project nor shared.")
 
 
-class ImportProgress(Schema):
-    """What an import is doing, and a rough estimate of what it still needs."""
+class ReadingIn(Schema):
+    """Whether the LLM reads an upload, and which period of it."""
 
-    stage: Literal["journal", "extraction", "embedding"] = Field(
-        description="Storing the text, reading it for profile entries, or making it searchable by meaning."
-    )
-    seconds_left: int
-    tokens_left: int = Field(description="LLM input and output tokens. 0 in offline mode.")
-    cost_left: float | None = Field(description="Their price in US dollars. Null if it is unknown.")
+    model_config = ConfigDict(json_schema_extra={"examples": [{"state": "running", "since": "2026-01-01"}]})
+    state: _Reading = Field(description="`paused` leaves the rest waiting for you, and `stopped` skips it.")
+    since: date | None = Field(None, description=f"{SINCE} Null reads all. If it is omitted, the period stays.")
 
 
 class FileStatus(Schema):
@@ -113,7 +98,6 @@ class FileStatus(Schema):
     warning: str | None = Field(
         None, description="Set if nothing was extracted, a question is open, or something was removed or not read."
     )
-    progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
 
 
 class UploadStatus(Schema):
@@ -121,9 +105,22 @@ class UploadStatus(Schema):
 
     upload_id: str | None = Field(description="Null for a dry run, which stores nothing.")
     person: PersonId
-    done: bool = Field(description="Whether every file has been ingested or has failed.")
+    done: bool = Field(
+        description="Whether every file has been ingested or has failed. Text may be left: see `reading`."
+    )
     left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
     files: list[FileStatus]
+    progress: ImportProgress | None = Field(default=None, description="Set until it is `done`.")
+    reading: _Reading | None = Field(
+        default=None,
+        description="`paused`: text waits for you. `stopped`: only skipped text is left. Null if none is left.",
+    )
+    since: date | None = Field(default=None, description=SINCE)
+    estimate: ReadingEstimate | None = Field(
+        default=None,
+        description="For the text that is left while it is paused or stopped, once all is stored. "
+        "A dry run with an LLM estimates all of its text, even what was imported before.",
+    )
     cost: PricedCost = PricedCost()
     review: UploadReview | None = Field(default=None, description="Only on request.")
 
@@ -147,11 +144,13 @@ async def upload(
     project: str | None,
     dry_run: bool,
     release_to: Sequence[str] = (),
+    reading: ReadingChoice = READ_ALL,
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
     Your twin speaks from them only in the projects of `release_to`, or in the `project` with which you share them.
     An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
+    Without an LLM, reading is free, and `reading` and `since` are ignored.
     """
     if len(files) > MAX_FILES:
         raise RequestError(f"Too many files: {len(files)}.", 413, f"Send at most {MAX_FILES} per upload.")
@@ -164,12 +163,12 @@ async def upload(
 
     received = _ReceivedFiles(files, services.settings.serve.max_upload_mb * 1024 * 1024)
     if dry_run:
-        previews = [await _preview_part(services, owner, part) async for part in received.parts()]
-        return UploadStatus(upload_id=None, person=person, done=True, left_out=received.skipped, files=previews)
+        return await _preview_files(services, owner, received, reading.since)
 
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
-    new = NewUpload(person, project, stored, new_transaction(), received.skipped)
+    choice = reading if services.adapters.llm.name else READ_ALL
+    new = NewUpload(person, project, stored, new_transaction(), received.skipped, reading=choice)
     if not project:  # First, so that no accepted upload lacks its choice.
         await release_new_upload(services, person, identify_source(new.transaction_id), release_to)
     upload_id = await documents.create_upload(new)
@@ -206,19 +205,31 @@ class _ReceivedFiles:
             raise errors[0]
 
 
-async def _preview_part(services: Services, person: Person, part: UnpackedFile) -> FileStatus:
-    """Parse one file of a dry run without storing it, and report what it holds or why it is rejected."""
+async def _preview_files(
+    services: Services, person: Person, received: _ReceivedFiles, since: date | None
+) -> UploadStatus:
+    """Parse the files of a dry run without storing them. Report what each holds, and what an LLM would need for all."""
     from serving.workers.tasks import preview_upload  # A replica starts without importing the parsers.
 
-    try:
-        if part.error is not None:
-            raise part.error
-        source, contents = await preview_upload(services.settings, person, part.name, part.data)
-    except RejectedInputError as error:
-        result = {"state": "failed", "code": error.code, "reason": error.describe()}
-    else:
-        result = {"state": "seen", "source": source, **contents.model_dump()}
-    return FileStatus.model_validate({"name": part.name, **result})
+    files: list[FileStatus] = []
+    own_text: list[DailyText] = []
+    async for part in received.parts():
+        try:
+            if part.error is not None:
+                raise part.error
+            preview = await preview_upload(services.settings, person, part.name, part.data)
+        except RejectedInputError as error:
+            result = {"state": "failed", "code": error.code, "reason": error.describe()}
+        else:
+            result = {"state": "seen", "source": preview.source, **preview.contents.model_dump()}
+            own_text += preview.own_text
+        files.append(FileStatus.model_validate({"name": part.name, **result}))
+
+    status = UploadStatus(upload_id=None, person=person.uid, done=True, left_out=received.skipped, files=files)
+    if services.adapters.llm.name:
+        estimator = await Estimator.load(services.adapters, person.uid)
+        status.estimate = estimator.estimate_periods(own_text, since)
+    return status
 
 
 @route("GET /uploads/{id}", errors=[404], core=True)
@@ -232,7 +243,7 @@ async def get_upload(services: Services, access: Access, id: str, review: _WithR
     stored = await services.adapters.documents.get_upload(id)
     status = await _present_upload(services, stored)
     if review:
-        status.review = await build_review(services, stored)
+        status.review = await build_review(services, stored, is_all_read=status.reading is None)
 
     if status.done:
         if status.review:
@@ -254,58 +265,59 @@ async def list_uploads(services: Services, person: str, limit: int, offset: int)
     return uploads
 
 
-async def _present_upload(services: Services, status: StoredUpload) -> UploadStatus:
+async def _present_upload(services: Services, stored: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
-    id = status.id
-    done = status.is_done
-    waiting = {} if done else await TextQueue(services.adapters.postgres, status.person).measure("waiting")
-    files = [
-        FileStatus(
-            **file.model_dump(exclude={"sha256"}),
-            progress=estimate_progress(file, waiting, services.adapters.llm),
-        )
-        for file in status.files
-    ]
-
-    left_out = list(status.left_out)
-    cost = await services.adapters.ledger.get_upload_cost(id)
-    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
-
-
-def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
-    """Estimate the LLM tokens for reading these files together, times `share`. Thinking and retries are not counted."""
-    chars = sum(file.chars for file in files)
-    requests = math.ceil(chars / MAX_BATCH_CHARS)
-    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content)
-    read = (chars * (1 + _CONSOLIDATION_PER_CHAR) + requests * overhead) / _CHARS_PER_TOKEN
-    written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN
-    return Cost(tokens_read=int(read * share), tokens_written=int(written * share))
-
-
-def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: ActiveLlm) -> ImportProgress | None:
-    """Return a file's stage and remaining work. None unless it is parsed, unfinished, and not waiting for the LLM.
-
-    Args:
-        waiting: All of its person's waiting text, by the SHA-256 of its file.
-    """
-    if file.state != "reading" or not file.items or file.reason:
-        return None
-
-    chars = waiting[file.sha256].chars if file.sha256 in waiting else 0
-    unjournaled = file.items - file.done
-    seconds = chars * (_LLM_S_PER_CHAR if llm.name else _OFFLINE_S_PER_CHAR) + unjournaled * _JOURNAL_S_PER_ITEM
-    seconds += (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
-
-    cost = Cost()
-    if llm.name and chars:
-        cost = estimate_cost(waiting.values(), share=chars / sum(text.chars for text in waiting.values()))
-    later_stage = "extraction" if chars else "embedding"
-    return ImportProgress(
-        stage="journal" if unjournaled else later_stage,
-        seconds_left=round(seconds),
-        tokens_left=cost.tokens,
-        cost_left=llm.compute_dollars(cost),
+    adapters = services.adapters
+    queue = TextQueue(adapters.postgres, stored.person)
+    texts = await queue.measure_days({file.sha256 for file in stored.files}, "waiting", "paused", "skipped")
+    status = UploadStatus(
+        upload_id=stored.id,
+        person=stored.person,
+        done=stored.is_done,
+        left_out=list(stored.left_out),
+        files=[FileStatus(**file.model_dump(exclude={"sha256"})) for file in stored.files],
+        reading=_find_reading_state(stored, texts),
+        since=stored.reading.since,
+        cost=await adapters.ledger.get_upload_cost(stored.id),
     )
+    if stored.is_done and status.reading is None:
+        return status
+
+    estimator = await Estimator.load(adapters, stored.person)
+    if stored.is_journaled and status.reading in ("paused", "stopped"):
+        status.estimate = estimator.estimate_periods([*texts["paused"], *texts["skipped"]], status.since)
+    if not stored.is_done:
+        is_held = any(file.has_held_entries for file in stored.files)
+        held = await services.twin(stored.person).call(TwinMemory.count_held_entries) if is_held else 0
+        status.progress = estimator.estimate_progress(stored.files, texts["waiting"], held)
+    return status
+
+
+def _find_reading_state(upload: StoredUpload, texts: Mapping[TextState, Sequence[DailyText]]) -> _Reading | None:
+    """Return whether an upload is being read, or None if no text is left. Once all is stored, its `texts` tell."""
+    if not upload.is_journaled:
+        return "running" if upload.reading.state == "ask" else upload.reading.state
+    if texts["waiting"]:
+        return "running"
+    if texts["paused"]:
+        return "paused"
+    return "stopped" if texts["skipped"] else None
+
+
+@route("PATCH /uploads/{id}/reading", status=204, errors=[404])
+@operation(owns_upload("id"))
+async def change_reading(services: Services, access: Access, id: str, body: ReadingIn) -> None:
+    """Start, pause, resume or stop the reading of an upload, or choose its period.
+
+    After a pause or a stop, the requests in progress are finished, and what was read is consolidated and kept.
+    The rest can be searched, and can be read later.
+    """
+    if body.state == "running":
+        await access.spend("uploads")
+
+    documents = services.adapters.documents
+    stored = await documents.get_upload(id)
+    await documents.choose_reading(id, stored.reading.replace(**body.model_dump(exclude_unset=True)))
 
 
 @route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])

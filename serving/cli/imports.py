@@ -1,19 +1,28 @@
-"""Commands that import files, undo an import and retry failed jobs."""
+"""Commands that import files, pause, resume or undo an import, and retry failed jobs."""
 
 import shlex
 import sys
+from datetime import datetime
 from functools import partial
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, BadParameter, Exit, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report
 
+if TYPE_CHECKING:
+    from serving.cli.uploads import FileImport
+
 app = Typer()
 command = partial(app.command, rich_help_panel="Importing data")
 
 PersonFilter = Annotated[str | None, Option(help="Only this person's jobs.")]
+Uploads = Annotated[list[str], Argument(help="The IDs that `parley import` printed.")]
+Since = Annotated[
+    datetime | None, Option(formats=["%Y-%m-%d"], help="Have the LLM read only what was written on or after this day.")
+]
+Yes = Annotated[bool, Option("--yes", help="Have the LLM read a large import without showing its cost first.")]
 
 
 @command("import")
@@ -21,10 +30,12 @@ def import_files(
     paths: Annotated[list[Path], Argument(exists=True, readable=False, help="Files or folders.")],
     person: Annotated[str, Option(help="The ID of the person whose data it is.")],
     project: Annotated[str | None, Option(help="Share the content with this project's members.")] = None,
-    dry_run: Annotated[bool, Option("--dry-run", help="Report what the files contain and store nothing.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="Report the contents and cost, and store nothing.")] = False,
     release_to: Annotated[
         list[str] | None, Option(metavar="PROJECT", help="Let the twin speak from it in this project. Repeatable.")
     ] = None,
+    since: Since = None,
+    yes: Yes = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -32,14 +43,51 @@ def import_files(
     from serving.cli.uploads import FileImport
 
     with open_client(url) as client:
-        result = FileImport(client, person, project, dry_run, release_to or [])
+        result = FileImport(client, person, project, dry_run, release_to or [], since and since.date(), yes)
         result.run(paths, interactive=_is_terminal() and not as_json)
+    _report_import(result, url, as_json=as_json)
 
+
+@command()
+def pause_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> None:
+    """Pause the reading of an import, after the requests in progress."""
+    with open_client(url) as client:
+        for upload in uploads:
+            client.change_reading(upload, state="paused")
+    report(as_json, {"paused": uploads}, "The import is paused. `parley resume-import` continues it.")
+
+
+@command()
+def resume_import(
+    uploads: Uploads, since: Since = None, yes: Yes = False, url: Url = None, as_json: Json = False
+) -> None:
+    """Continue a paused import, or read what a finished one skipped."""
+    from serving.cli.uploads import FileImport
+
+    with open_client(url) as client:
+        person = client.get_upload(uploads[0]).person
+        result = FileImport(client, person, since=since and since.date(), is_approved=yes)
+        result.resume(uploads, interactive=_is_terminal() and not as_json)
+    _report_import(result, url, as_json=as_json)
+
+
+@command()
+def stop_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> None:
+    """Stop an import, and keep what was read. The rest can still be searched."""
+    with open_client(url) as client:
+        for upload in uploads:
+            client.change_reading(upload, state="stopped")
+    report(as_json, {"stopped": uploads}, "Your twin keeps what it has read. `parley resume-import` reads the rest.")
+
+
+def _report_import(result: "FileImport", url: str | None, *, as_json: bool) -> None:
+    """Print the result of an import, and exit with its status."""
     output = {
         "files": result.files,
         "left_out": result.skipped,
         "reviews": result.reviews,
         "costs": result.costs,
+        "estimates": result.estimates,
     }
     report(as_json, output, *result.describe(f" --url {shlex.quote(url)}" if url else ""))
     raise Exit(0 if result.succeeded else 1)
@@ -51,11 +99,7 @@ def _is_terminal() -> bool:
 
 
 @command()
-def undo_import(
-    uploads: Annotated[list[str], Argument(help="The IDs that `parley import` printed.")],
-    url: Url = None,
-    as_json: Json = False,
-) -> None:
+def undo_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> None:
     """Erase an import and all that was learned from it. What it replaced counts again."""
     with open_client(url) as client:
         receipts = [client.erase_upload(upload) for upload in uploads]

@@ -1,11 +1,13 @@
 """For `parley import`: upload files in batches, wait for each, print the review and ask its questions."""
 
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
+from datetime import date
 from pathlib import Path
 from textwrap import shorten
+from typing import Literal
 
 from rich.console import Console
 from rich.progress import Progress
@@ -17,12 +19,15 @@ from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
 from serving.cli.console import build_page_link, build_table, describe_costs, report
+from serving.cli.estimates import ask_for_period, describe_estimates
 
 _MAX_BATCH_FILES = 200
 _MAX_BATCH_BYTES = 100 * 1024 * 1024
 _POLL_INTERVAL_S = 0.3
-_STAGES = {"journal": "Storing", "extraction": "Reading", "embedding": "Indexing"}
+_LONG_S = 60
+_STAGES = {"extraction": "Reading", "consolidation": "Comparing with your profile", "embedding": "Indexing"}
 
+type _Reading = Literal["running", "ask", "paused"]
 type _NamedFile = tuple[str, Path]
 _MAX_LINES = 10
 _MAX_QUESTIONS = 3
@@ -37,10 +42,14 @@ class FileImport:
         project: The project to share the content with, if any.
         dry_run: Whether the server only parses the files and stores nothing.
         release_to: The projects in which the twin may speak from the files.
+        since: The first day of the text that the LLM reads. None is all of it.
+        is_approved: Whether a large import is read without asking.
         files: The result for each file, filled by `run`. An archive has one per member.
         skipped: The server's notes on what it skipped, such as the images in an archive.
         reviews: The review of each upload. A large import has several, and a dry run none.
         costs: The LLM usage of each upload.
+        estimates: What the text that is left unread would need, for each upload that has any.
+        is_paused: Whether any of that waits for the person to decide.
     """
 
     client: Client
@@ -48,10 +57,14 @@ class FileImport:
     project: str | None = None
     dry_run: bool = False
     release_to: list[str] = field(default_factory=list)
+    since: date | None = None
+    is_approved: bool = False
     files: list[models.FileStatus] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
     reviews: list[models.UploadReview] = field(default_factory=list)
     costs: list[PricedCost] = field(default_factory=list)
+    estimates: list[models.ReadingEstimate] = field(default_factory=list)
+    is_paused: bool = False
     _unsent: list[models.FileStatus] = field(default_factory=list)
     _reported_delays: set[str] = field(default_factory=set)
 
@@ -66,39 +79,80 @@ class FileImport:
             raise ValueError("There are no files to import.")
         self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if there is no such person.
 
-        with Progress(console=Console(stderr=True), transient=True) as progress:
-            batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
-            uploads: list[str] = []
-            for batch in progress.track(batches, description="Uploading"):
-                uploads += self._upload(batch)
+        batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
+        reading: _Reading = "running"
+        if not self.is_approved:  # The server cannot tell that several small uploads are one large import.
+            reading = "ask" if len(batches) == 1 else "paused"
 
-            task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
-            for index, upload in enumerate(uploads):
-                while not (status := self.client.get_upload(upload)).done:
-                    self._report_delays(status.files, progress.console)
-                    finished = sum(file.state in ("ingested", "failed") for file in status.files)
-                    completed = index + finished / (len(status.files) or 1)
-                    progress.update(task, completed=completed, description=_describe_progress(status.files))
-                    time.sleep(_POLL_INTERVAL_S)
+        uploads: list[str] = []
+        with Progress(console=Console(stderr=True), transient=True) as progress:
+            for batch in progress.track(batches, description="Uploading"):
+                uploads += self._upload(batch, reading)
+        self._follow(uploads, interactive=interactive)
+
+    def resume(self, uploads: Sequence[str], *, interactive: bool) -> None:
+        """Read the paused and skipped text of earlier uploads. Unless that `is_approved`, ask first, as `run` does."""
+        for upload in uploads:
+            status = self.client.get_upload(upload)
+            state = "running" if self.is_approved or status.reading == "running" else "paused"
+            kept = None if status.reading == "stopped" else status.since
+            self.client.change_reading(upload, state=state, since=self.since or kept)
+        self._follow(uploads, interactive=interactive)
+
+    def _follow(self, uploads: Sequence[str], *, interactive: bool) -> None:
+        """Wait until the uploads are read or paused, and record them. If `interactive`, ask what is open."""
+        paused = self._wait(uploads)
+        if interactive and self._start(paused):
+            for upload in uploads:
+                _ask_questions(self.client, upload)
+            self._start(self._wait(uploads))  # Naming a speaker can make an import large.
 
         for upload in uploads:
-            if interactive:
-                _ask_questions(self.client, upload)
             self._record(self.client.get_upload(upload, review=True))
+
+    def _start(self, paused: Mapping[str, models.ReadingEstimate]) -> bool:
+        """Ask which period of any paused uploads to read, and wait for that. Return False if they stay paused."""
+        if not paused:
+            return True
+        period = ask_for_period(list(paused.values()))
+        if period is None:
+            return False
+
+        for upload in paused:
+            self.client.change_reading(upload, state="running", since=period.since)
+        return not self._wait(list(paused))
+
+    def _wait(self, uploads: Sequence[str]) -> dict[str, models.ReadingEstimate]:
+        """Show the progress until each upload is done or paused. Return the estimates of the paused ones, by ID."""
+        paused: dict[str, models.ReadingEstimate] = {}
+        with Progress(console=Console(stderr=True), transient=True) as progress:
+            task = progress.add_task("Processing", total=None)
+            for number, upload in enumerate(uploads, 1):
+                part = f"Part {number} of {len(uploads)}: " if len(uploads) > 1 else ""
+                while _is_busy(status := self.client.get_upload(upload)):
+                    self._report_delays(status, uploads, progress.console)
+                    progress.update(task, description=part + _describe_progress(status.progress))
+                    time.sleep(_POLL_INTERVAL_S)
+                if status.reading == "paused" and status.estimate:
+                    paused[upload] = status.estimate
+        return paused
 
     @property
     def succeeded(self) -> bool:
-        """False if a file failed, or came with a warning and contains nothing that the person wrote."""
+        """False if it is paused, or if a file failed, or came with a warning and has nothing that the person wrote."""
+        if self.is_paused:
+            return False
         return not any(file.state == "failed" or (file.warning and not file.owned) for file in self.files)
 
     def describe(self, options: str) -> Iterator[str | Table]:
-        """Yield the review, or a dry run's table, and a summary line. `options` is added to the undo command."""
+        """Yield the review, or a dry run's table, and a summary line. `options` is added to the commands in it."""
         parsed = [file for file in self.files if file.state != "failed"]
         if self.dry_run:
             yield build_table(["File", "Source", "Items", "Own items", "From", "To"], map(_format_row, parsed))
             for file in self.files:
                 yield from (f"{file.name}: {note}" for note in (file.reason, file.warning, *file.left_out) if note)
             yield from self.skipped
+            yield from describe_estimates(self.estimates)
             yield f"{len(parsed)} of {len(self.files)} files can be imported; nothing was stored."
             return
 
@@ -106,10 +160,16 @@ class FileImport:
             yield from _describe_review(review)
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
         yield from describe_costs(*self.costs)
+
+        ids = " ".join(review.upload_id for review in self.reviews)
+        if self.estimates:
+            yield from describe_estimates(self.estimates)
+            yield f"To read it: parley resume-import {ids}{options} --yes [--since DAY]"
         if self.reviews:
             yield f"To answer questions or correct the review: {build_page_link(self.client, 'profile/sources')}"
-            yield f"To undo: parley undo-import {' '.join(review.upload_id for review in self.reviews)}{options}"
-        yield f"{len(parsed)} of {len(self.files)} files ingested."
+            yield f"To undo: parley undo-import {ids}{options}"
+        outcome = "stored for search. Reading them waits for you" if self.is_paused else "ingested"
+        yield f"{len(parsed)} of {len(self.files)} files {outcome}."
 
     def _find_files(self, paths: Sequence[Path]) -> Iterator[_NamedFile]:
         """Yield the upload name and path of each file under `paths`. What cannot be listed is recorded as a failure.
@@ -125,7 +185,7 @@ class FileImport:
             else:
                 raise ValueError(f"{format_path(path)} is not a regular file or a folder.")
 
-    def _upload(self, batch: Sequence[_NamedFile]) -> Iterator[str]:
+    def _upload(self, batch: Sequence[_NamedFile], reading: _Reading) -> Iterator[str]:
         """Upload a batch of files and yield the uploads' IDs. A dry run only records the result.
 
         A rejected batch is sent again file by file, so that each gets its own reason.
@@ -138,6 +198,8 @@ class FileImport:
                     project=self.project,
                     dry_run=self.dry_run,
                     release_to=self.release_to,
+                    reading=reading,
+                    since=self.since,
                 )
         except (OSError, Problem) as error:
             if isinstance(error, Problem) and error.status >= 500:
@@ -146,7 +208,7 @@ class FileImport:
                 self._record_failure(batch[0][0], error)
             else:
                 for file in batch:
-                    yield from self._upload([file])
+                    yield from self._upload([file], reading)
             return
 
         if isinstance(response, models.UploadStatus):
@@ -154,23 +216,30 @@ class FileImport:
         else:
             yield response.upload_id
 
-    def _report_delays(self, files: Sequence[models.FileStatus], console: Console) -> None:
-        """Print why files are held up, each reason once.
+    def _report_delays(self, status: models.UploadStatus, uploads: Sequence[str], console: Console) -> None:
+        """Print why files are held up, and how to pause the `uploads` if they take long, each once.
 
         The progress bar has no room for it, and appears only in a terminal.
         """
-        for file in files:
-            if file.state == "reading" and file.reason and file.reason not in self._reported_delays:
-                self._reported_delays.add(file.reason)
-                console.out(file.reason, highlight=False)
+        notes = [file.reason for file in status.files if file.state == "reading" and file.reason]
+        if status.reading == "running" and status.progress and status.progress.seconds_left > _LONG_S:
+            notes.append(f"The server goes on if you leave. To pause it: parley pause-import {' '.join(uploads)}")
+
+        for note in notes:
+            if note not in self._reported_delays:
+                self._reported_delays.add(note)
+                console.out(note, highlight=False)
 
     def _record(self, status: models.UploadStatus) -> None:
-        """Add an upload's files, review and cost to this run's results."""
+        """Add an upload's files, review, cost and estimate to this run's results."""
         self.files += status.files
         self.skipped += status.left_out
         if status.review:
             self.reviews.append(status.review)
         self.costs.append(status.cost or PricedCost())
+        if status.estimate:
+            self.estimates.append(status.estimate)
+        self.is_paused |= status.reading == "paused"
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:
         """Record a file as failed because it could not be read, or the server refused it."""
@@ -186,20 +255,23 @@ class FileImport:
         self._unsent.append(failure)
 
 
-def _describe_progress(files: Sequence[models.FileStatus]) -> str:
-    """Return the progress bar's label: the stage, the items done, and the time, tokens and money left."""
-    if not (running := [file.progress for file in files if file.progress]):
-        return "Waiting"
+def _is_busy(status: models.UploadStatus) -> bool:
+    """Return whether an upload is neither done nor ready for its person to decide."""
+    return not (status.done or (status.reading == "paused" and status.estimate))
 
-    minutes = round(sum(progress.seconds_left for progress in running) / 60)
-    left = [f"{max(1, minutes)} min"]
-    if tokens := round(sum(progress.tokens_left for progress in running), -3):
+
+def _describe_progress(progress: models.ImportProgress | None) -> str:
+    """Return the progress bar's label: the stage and, once the text is stored, the time, tokens and money left."""
+    if progress is None or progress.stage == "journal":
+        return "Storing"
+
+    minutes = max(1, round(progress.seconds_left / 60))
+    left = [f"{progress.extra_days + 1} days" if progress.extra_days else f"{minutes} min"]
+    if tokens := round(progress.tokens_left, -3):
         left.append(f"{tokens:,} tokens")
-    if cost := round(sum(progress.cost_left or 0 for progress in running), 2):
+    if cost := round(progress.cost_left or 0, 2):
         left.append(f"US${cost:.2f}")
-
-    stage = _STAGES[running[0].stage]
-    return f"{stage} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
+    return f"{_STAGES[progress.stage]} (about {', '.join(left)} left)"
 
 
 def _measure_file(file: _NamedFile) -> int:

@@ -1,12 +1,14 @@
 """Endpoints for the operations that need more of HTTP than JSON: streams, files and cookies."""
 
 from collections.abc import Awaitable, Callable, Iterator
+from datetime import date
 from functools import partial
 from typing import IO, Annotated, Any, Literal
 
 from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Response, UploadFile
 from fastapi.responses import PlainTextResponse, StreamingResponse
 
+from memory.journal.uploads import ReadingChoice
 from parley.identity import UID_PATTERN
 from parley.people import Person
 from parley.rooms.public import FailureFrame, Frame, MessageFrame, ResultFrame, RoundFrame, SubmissionFrame
@@ -127,13 +129,22 @@ async def upload(
     files: Annotated[list[UploadFile], File(description="Files in any supported format, or zips of them.")],
     project: Annotated[str | None, Form(pattern=UID_PATTERN, description="Share the files with this project.")] = None,
     release_to: Annotated[list[Uid], Form(max_length=MAX_PROJECTS, description=RELEASE_TO)] = [],  # noqa: B006
-    dry_run: Annotated[bool, Query(description="Parse and report (200) without storing anything.")] = False,
+    reading: Annotated[
+        Literal["running", "ask", "paused"],
+        Form(
+            description="`paused` stores the text for search, and has the LLM wait for PATCH /uploads/{id}/reading. "
+            "`ask` does that only for a large import."
+        ),
+    ] = "running",
+    since: Annotated[date | None, Form(description=uploads.SINCE)] = None,
+    dry_run: Annotated[bool, Query(description="Parse, estimate and report (200) without storing anything.")] = False,
 ) -> UploadOut | UploadStatus:
     """Upload the files of a multipart form. A dry run answers with 200 instead of 202."""
     if dry_run:
         response.status_code = 200
     named = [(part.filename or "unnamed", part.file) for part in files]
-    return await uploads.upload(services, access, person, named, project, dry_run, release_to)
+    choice = ReadingChoice(state=reading, since=since)
+    return await uploads.upload(services, access, person, named, project, dry_run, release_to, choice)
 
 
 async def import_person(

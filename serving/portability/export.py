@@ -5,7 +5,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
@@ -17,7 +17,7 @@ from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from memory.journal.text_queue import TextState
-from memory.journal.uploads import FileState
+from memory.journal.uploads import FileState, ReadingState
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -78,6 +78,8 @@ class ExportedUpload(BaseModel):
     transaction_id: str
     connection: str | None
     files: list[ExportedFile]
+    reading: ReadingState = "running"
+    read_since: date | None = None
 
 
 class ManifestHeader(BaseModel):

@@ -23,7 +23,7 @@ from graph.projection import build_personal_facts
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import TextQueue, TextState, add_texts
-from memory.journal.uploads import NewFile, NewUpload
+from memory.journal.uploads import NewFile, NewUpload, ReadingChoice
 from memory.postgres import Connection
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
@@ -170,7 +170,8 @@ class ExportImporter:
             stored.append(saved)
 
         transaction = self._derive_transaction(upload.transaction_id)
-        new = NewUpload(self._uid, None, stored, transaction, connection=upload.connection)
+        reading = ReadingChoice(state=upload.reading, since=upload.read_since)
+        new = NewUpload(self._uid, None, stored, transaction, connection=upload.connection, reading=reading)
         parameters = {"upload": new.transaction_id, "files": to_json(upload.files).decode()}
         await documents.create_upload(
             new, lambda connection: JournalRewrite(connection).run("mark_files_imported", **parameters)

@@ -21,7 +21,7 @@ from ingestion.polling import ConnectorPoller
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
-from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
+from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, READ_FILE_TASK, FileKey, FilePreview, ReadingChoice
 from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -118,7 +118,7 @@ class Dispatcher:
         if task == SELFTEST:
             return await run_selftests(self._adapters.postgres, self._adapters.journal, self._twins)
         if task == POLL_TASK:
-            return await self._pool.run(_poll, args, cpus=0)
+            return await self._pool.run(_poll, args, ASK_IF_LARGE if model else READ_ALL, cpus=0)
         if task == RECONCILE:
             return await reconcile(self._adapters, self._twins)
 
@@ -177,7 +177,7 @@ class Dispatcher:
         return DONE
 
 
-async def preview_upload(settings: Settings, person: Person, name: str, data: bytes) -> tuple[str, FileContents]:
+async def preview_upload(settings: Settings, person: Person, name: str, data: bytes) -> FilePreview:
     """Parse a file without queueing or storing it. Return its source kind and a content summary.
 
     An unreadable file raises the parser's rejection.
@@ -188,9 +188,7 @@ async def preview_upload(settings: Settings, person: Person, name: str, data: by
     return result
 
 
-async def _preview(
-    adapters: Adapters, person: Person, name: str, data: bytes
-) -> tuple[str, FileContents] | RejectedInputError:
+async def _preview(adapters: Adapters, person: Person, name: str, data: bytes) -> FilePreview | RejectedInputError:
     """Parse a file in a worker, for its source kind and summary. A rejection is returned instead of raised."""
     answers = await adapters.documents.list_speaker_answers(person.uid)
     try:
@@ -222,11 +220,12 @@ async def _tag_mentions(adapters: Adapters, person: str, has_llm: bool) -> bool:
     return await tagger.tag_next_batch(person)
 
 
-async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice) -> JobOutcome:
     """Fetch what is new from the connected source whose `ConnectionKey` is in `args`."""
     decisions = partial(_render_decisions, adapters)
     calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, decisions)
-    polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings), calendars)
+    connectors = load_connectors(adapters.settings)
+    polling = ConnectorPoller(adapters.connections, adapters.documents, connectors, calendars, reading)
     return await polling.poll(ConnectionKey.model_validate(args))
 
 

@@ -433,7 +433,7 @@ class QueueReader:
         readings. The newest upload that waits for the step shows its cost and any caution.
         """
         files = await self._queue.list_unconsolidated()
-        if files and not await twin.call(TwinMemory.has_held_entries):
+        if files and not await twin.call(TwinMemory.count_held_entries):
             await self._queue.mark_consolidated()
             files = []
 

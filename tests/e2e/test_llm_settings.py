@@ -26,14 +26,15 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
 
     body = {"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"}
     client.http.patch("/settings", json={"llm": body}).raise_for_status()
-    estimate = client.api.get_ingestion_status(ada).rereading.model_dump()
-    dollars = (0.1 * estimate["input_tokens"] + 0.5 * estimate["output_tokens"]) / 1e6
-    assert (estimate["files"], estimate["cost"]) == (1, pytest.approx(dollars))
+    rereading = client.api.get_ingestion_status(ada).rereading
+    estimate = rereading.estimate.periods[0]
+    assert rereading.files == 1
+    assert 0.1 < estimate.cost / estimate.tokens * 1e6 < 0.15  # A million cost US$0.10 to read, and 0.50 to write.
     client.api.set_rereading(ada, running=True)
     wait_for(lambda: client.api.get_ingestion_status(ada).rereading.files == 0, "the file is read again")
     [prompt] = [request.prompt for request in endpoint.requests if OPERA in request.prompt]
     assert "liquorice" not in prompt
-    assert 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
+    assert 0.7 < estimate.tokens / (len(prompt) / 4) < 1.5
     assert [entry["value"]["subject"] for entry in client.profile(ada)["entries"]] == ["opera"]
 
     client.upload(ada, {"later.md": "The shed is green."})

@@ -5,7 +5,7 @@ from typing import Any
 
 from actors.dependencies import Principal
 from actors.twin import Twin
-from memory.journal.uploads import FileKey, NewFile, NewUpload
+from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
@@ -51,8 +51,11 @@ def build_file(form: str, uid: str, *texts: str) -> NewFile:
     return NewFile(name="result.json", media_type="application/json", data=data)
 
 
-async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | None = None) -> FileKey:
-    upload = await harness.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
+async def receive(
+    harness: TwinHarness, uid: str, file: NewFile, project: str | None = None, reading: ReadingChoice = READ_ALL
+) -> FileKey:
+    new = NewUpload(uid, project, [file], new_transaction(), reading=reading)
+    upload = await harness.adapters.documents.create_upload(new)
     return FileKey(upload=upload, place=0)
 
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 from io import BytesIO
 from typing import Any
 
@@ -14,9 +15,10 @@ from ingestion.pipeline import IngestionPipeline
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.listings import Listings
 from memory.journal.membership import MembershipStore
 from memory.journal.text_queue import READ_TEXT_TASK, TextQueue
-from memory.journal.uploads import FileKey, FileRecord, NewFile
+from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, FileKey, FileRecord, NewFile, NewUpload, ReadingChoice
 from memory.postgres import Connection
 from parley.errors import SyncError
 from parley.events.imports import ItemImported
@@ -24,7 +26,6 @@ from parley.events.project import PassageShared, SentencesWithheld
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
 from parley.profile.withheld import fingerprint_sentence
-from serving.api.uploads import estimate_progress
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
@@ -34,7 +35,7 @@ from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
-from tests.integration.imports import drain, events, message, read_batch, receive, telegram
+from tests.integration.imports import build_file, drain, events, message, read_batch, receive, telegram
 from tests.integration.rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -43,6 +44,8 @@ RECENT = "I love sushi."
 FILLER = [f"Look at photo number {number}." for number in range(6)]
 HISTORY = [OLDEST, *FILLER, RECENT]
 NEWEST_FIRST = [[text] for text in reversed(HISTORY)]
+LAST_TWO = ReadingChoice(since=date(2024, 6, 1))
+PAUSED = ReadingChoice(state="paused")
 FINDS_SUSHI = claim("like", RECENT, "sushi")
 
 
@@ -57,7 +60,11 @@ async def harness(
 @dataclass
 class Uploader(Owner):
     async def upload(
-        self, texts: Sequence[str], model: ScriptedExtraction | None = None, project: str | None = None
+        self,
+        texts: Sequence[str],
+        model: ScriptedExtraction | None = None,
+        project: str | None = None,
+        reading: ReadingChoice = READ_ALL,
     ) -> FileKey:
         """Journal one message a month. Questions are somebody else's."""
         messages = (
@@ -66,7 +73,7 @@ class Uploader(Owner):
             for number, text in enumerate(texts, 1)
         )
         file = NewFile("result.json", "application/json", telegram(*messages))
-        place = await receive(self.harness, self.uid, file, project)
+        place = await receive(self.harness, self.uid, file, project, reading)
         pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=bool(model)))
         while (await pipeline.import_file(place)).again:
             pass
@@ -77,6 +84,9 @@ class Uploader(Owner):
 
     async def finish(self, model: ScriptedExtraction | None = None) -> None:
         await drain(self.harness, self.uid, model)
+
+    async def choose(self, place: FileKey, choice: ReadingChoice) -> None:
+        await self.harness.adapters.documents.choose_reading(place.upload, choice)
 
     async def get_status(self, place: FileKey) -> FileRecord:
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
@@ -90,6 +100,7 @@ class Uploader(Owner):
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 200)
     monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
+    monkeypatch.setattr("memory.journal.reading_choice.LARGE_IMPORT_CHARS", 300)
     monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
@@ -109,10 +120,6 @@ async def test_reads_every_message_newest_first(owner: Uploader) -> None:
     await owner.harness.project_everything()
     status = await owner.get_status(place)
     assert (status.state, status.done, model.prompts) == ("reading", 9, [])
-    counts = await owner.queue.measure("waiting")
-    progress = estimate_progress(status, counts, owner.harness.adapters.llm)
-    assert progress
-    assert progress.stage == "extraction"
 
     await owner.step(model)
     assert await owner.list_subjects() == ["sushi"]
@@ -311,3 +318,103 @@ async def test_entities_do_not_wait_for_an_llm_to_read_older_messages(owner: Upl
     await owner.upload(HISTORY, model := ScriptedExtraction([FINDS_SUSHI]))
     await owner.step(model)
     assert EXTRACT_ENTITIES_TASK in await owner.harness.adapters.postgres.run(list_tasks)
+
+
+async def end_imports(owner: Uploader) -> None:
+    """Mark the files that need nothing more as ingested, as the projector does."""
+    documents = owner.harness.adapters.documents
+    for file in await documents.list_unprojected_files():
+        await documents.mark_ingested(file)
+
+
+async def import_notes(owner: Uploader, model: ScriptedExtraction, *texts: str) -> None:
+    """Upload a note for each text, asking first. Let the queue run after each file."""
+    adapters = owner.harness.adapters
+    files = [build_file("note", owner.uid, text) for text in texts]
+    new = NewUpload(owner.uid, None, files, new_transaction(), reading=ASK_IF_LARGE)
+    upload = await adapters.documents.create_upload(new)
+    pipeline = IngestionPipeline(build_ingestion_stores(adapters, has_llm=True))
+    for place in range(len(files)):
+        await pipeline.import_file(FileKey(upload=upload, place=place))
+        await owner.finish(model)
+
+
+async def test_small_files_that_are_large_together_wait_for_their_person(owner: Uploader) -> None:
+    model = ScriptedExtraction()
+    await import_notes(owner, model, "I walked a lot. " * 12, "We sang all day. " * 12)
+    assert model.prompts == []
+
+
+async def test_a_small_upload_is_read_while_a_large_one_waits_for_its_person(owner: Uploader) -> None:
+    model = ScriptedExtraction()
+    await owner.upload(HISTORY, model, reading=ASK_IF_LARGE)
+    await import_notes(owner, model, "I love jazz.")
+    [prompt] = model.prompts
+    assert "jazz" in prompt
+
+
+async def test_a_period_is_read_first_and_the_rest_on_request(owner: Uploader) -> None:
+    model = ScriptedExtraction()
+    place = await owner.upload(HISTORY, model, reading=LAST_TWO)
+    await owner.finish(model)
+    await end_imports(owner)
+    assert list_sent(model) == NEWEST_FIRST[:2]
+    assert (await owner.get_status(place)).state == "ingested"
+
+    await owner.choose(place, READ_ALL)
+    assert (await owner.get_status(place)).state == "reading"
+    await owner.finish(model)
+    assert list_sent(model) == NEWEST_FIRST
+
+
+@pytest.mark.parametrize("choice", [PAUSED, ReadingChoice(state="stopped")])
+async def test_a_halted_import_keeps_what_was_read_until_it_is_uploaded_again(
+    owner: Uploader, choice: ReadingChoice
+) -> None:
+    model = ScriptedExtraction([FINDS_SUSHI])
+    place = await owner.upload(HISTORY, model)
+    await owner.step(model)
+    await owner.choose(place, choice)
+    await owner.finish(model)
+    await end_imports(owner)
+    assert list_sent(model) == [[RECENT]]
+    assert await owner.list_subjects() == ["sushi"]
+    assert (await owner.get_status(place)).state == "ingested"
+
+    await owner.upload(HISTORY, model)
+    await owner.finish(model)
+    assert list_sent(model) == NEWEST_FIRST
+
+
+async def test_paused_text_reaches_a_later_uploads_project_only_once_it_is_read(owner: Uploader) -> None:
+    project = await owner.harness.project("ramblers", owner.uid)
+    model = ScriptedExtraction()
+    first = await owner.upload(HISTORY, model, reading=PAUSED)
+    second = await owner.upload(HISTORY, model, project, ASK_IF_LARGE)
+    await owner.finish(model)
+    assert await owner.list_shared(project) == set()
+
+    await owner.choose(first, LAST_TWO)
+    await owner.finish(model)
+    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters, has_llm=True)).import_file(second)
+    assert await owner.list_shared(project) == set(HISTORY[-2:])
+    assert await owner.queue.measure("skipped")
+
+
+async def test_an_export_keeps_a_pause_and_its_period(owner: Uploader) -> None:
+    adapters = owner.harness.adapters
+    moved = f"{owner.uid}-moved"
+    model = ScriptedExtraction()
+    await owner.upload(HISTORY, model, reading=LAST_TWO.replace(state="paused"))
+    await write_export(adapters, make_handle(owner.twin), owner.uid, archive := BytesIO())
+    await ExportImporter(archive, moved, adapters).run()
+
+    [upload] = await Listings(adapters.postgres, 10, 0).list_uploads(moved)
+    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(FileKey(upload=upload, place=0))
+    await drain(owner.harness, moved, model)
+    assert model.prompts == []
+
+    stored = await adapters.documents.get_upload(upload)
+    await adapters.documents.choose_reading(upload, stored.reading.replace(state="running"))
+    await drain(owner.harness, moved, model)
+    assert list_sent(model) == NEWEST_FIRST[:2]

@@ -3,7 +3,8 @@
 import { get, poll, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatNumber, pluralise } from "../lib/format.js";
-import { actions, button } from "../lib/widgets.js";
+import { actions, button, form, submitButton } from "../lib/widgets.js";
+import { describeCost, describeEffort, renderPeriods } from "../twin/estimates.js";
 
 /**
  * Return a card that is hidden unless there is an LLM and something for it to read.
@@ -11,8 +12,8 @@ import { actions, button } from "../lib/widgets.js";
  */
 export async function renderRereading(me, signal) {
   const card = h(".card.stack");
-  /** @param {boolean} running */
-  const setRunning = (running) => put("/people/{uid}/rereading", { uid: me.uid, body: { running } }).then(load);
+  /** @param {Api.RereadingIn} body */
+  const change = (body) => put("/people/{uid}/rereading", { uid: me.uid, body }).then(load);
   /** @type {Api.RereadingOut} */
   let state;
   let wasShown = false;
@@ -20,15 +21,15 @@ export async function renderRereading(me, signal) {
     state = (await get("/people/{uid}/ingestion", { uid: me.uid, limit: 0 })).rereading;
     wasShown ||= Boolean(state?.files);
     card.hidden = !(wasShown && state);
-    redraw(card, state, () => state && [h("h2.kicker", "Earlier imports"), renderState(state, setRunning)]);
+    redraw(card, state, () => state && [h("h2.kicker", "Earlier imports"), renderState(state, change)]);
   };
   await load();
   poll(load, () => (state?.running ? 2 : 60), signal);
   return card;
 }
 
-/** @param {Api.RereadingOut} rereading @param {(running: boolean) => unknown} setRunning */
-function renderState({ model, files, running, input_tokens, output_tokens, cost, tokens_left_today }, setRunning) {
+/** @param {Api.RereadingOut} rereading @param {(body: Api.RereadingIn) => unknown} change */
+function renderState({ files, running, estimate }, change) {
   if (!files)
     return h(
       "p",
@@ -42,39 +43,24 @@ function renderState({ model, files, running, input_tokens, output_tokens, cost,
         "p",
         `${pluralise(files, "file")} to go. You can leave this page. If the LLM is unavailable, reading waits for it.`,
       ),
-      !tokens_left_today && h("p.caution", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
+      h("small", `Still to go: ${describeEffort(estimate.periods[0])}`),
+      !estimate.tokens_left_today &&
+        h("p.caution", "Reading goes on when your allowance for imports renews, at 00:00 UTC."),
       h("progress", { "aria-label": "Reading again" }),
-      actions(button("Pause", () => setRunning(false))),
+      actions(button("Pause", () => change({ running: false }))),
     ];
   }
-  const tokens = Number((input_tokens + output_tokens).toPrecision(2));
   return [
     h(
       "p",
-      `You imported ${pluralise(files, "file")} wholly or partly without an LLM. Now ${model} can read the rest. Your corrections stay, and nothing forgotten comes back.`,
+      `You imported ${pluralise(files, "file")} wholly or partly without an LLM. Now ${estimate.model} can read the rest. Your corrections stay, and nothing forgotten comes back.`,
     ),
-    h(
-      "p",
-      h("b", `About ${formatNumber(tokens)} tokens, ${describeCost(cost)}.`),
-      " ",
-      h("small", "A reasoning model needs more."),
+    form(
+      (data) => change({ running: true, since: data.get("since") || null }),
+      renderPeriods(estimate),
+      submitButton("Read again"),
     ),
-    tokens > tokens_left_today &&
-      h(
-        "p.caution",
-        "That exceeds what is left of your daily budget. Reading will wait there, and go on the next day.",
-      ),
-    actions(button("Read again", () => setRunning(true), { class: "primary" })),
   ];
-}
-
-/**
- * Describe a price in US dollars, which may be unknown.
- * @param {number} cost
- */
-export function describeCost(cost) {
-  if (!cost) return cost === 0 ? "free of charge" : "at an unknown price";
-  return cost < 0.01 ? "less than US$0.01" : `roughly US$${cost.toFixed(2)}`;
 }
 
 /**

@@ -17,11 +17,12 @@ import {
   tag,
   toast,
 } from "../lib/widgets.js";
-import { capitalise, formatDate, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { capitalise, formatDate, formatList, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { openReleases, renderReleaseField } from "../privacy/releases.js";
-import { describeCost, renderRereading, renderUsage } from "../settings/rereading.js";
+import { renderRereading, renderUsage } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 import { renderReview } from "./import-review.js";
+import { renderControls, renderProgress } from "./reading.js";
 
 /** @typedef {Pick<Api.BodyUploadUploadPost, "project" | "release_to">} Consent */
 
@@ -29,10 +30,10 @@ import { renderReview } from "./import-review.js";
 const STATES = {
   queued: ["waiting"],
   reading: ["reading", "fair"],
+  stored: ["stored"],
   ingested: ["read", "good"],
   failed: ["not read", "bad"],
 };
-const STAGES = { journal: "Storing", extraction: "Reading", embedding: "Indexing" };
 const WITHOUT_LLM =
   "Without an LLM it reads only calendars and plain statements, such as “I am allergic to peanuts”, and searches the rest. Enter your limits in the form.";
 const PAGE_SIZE = 10;
@@ -126,6 +127,7 @@ export async function createSources(me, open, onChange, signal) {
  */
 function describeState(uploads, connections) {
   const files = uploads.flatMap((upload) => upload.files);
+  if (uploads.some(({ reading }) => reading === "paused")) return "waits for you";
   if (uploads.some(({ done }) => !done)) return "still reading";
   if (files.some(({ needs_answer }) => needs_answer)) return "needs an answer";
   return connections.some(({ reason }) => reason) && "has a problem";
@@ -137,7 +139,7 @@ function renderDropZone(me, projects, reload) {
   /** @param {File[]} files @param {Consent} consent */
   const sendBatch = async (files, consent) => {
     /** @type {Api.BodyUploadUploadPost} */
-    const body = { person: me.uid, ...consent, files };
+    const body = { person: me.uid, ...consent, reading: "ask", files };
     const progress = h("progress", { value: 0 });
     const row = sending.appendChild(field(`Sending ${nameFiles(files)}`, progress));
     await upload("/upload", { body }, (share) => (progress.value = share)).then(
@@ -233,6 +235,8 @@ const nameFiles = (files) =>
  */
 function createUploadRow(me, { upload_id: id, files }, projects, reload) {
   const header = h(".part");
+  const progress = h(".part");
+  const controls = h(".part");
   const body = h(".stack");
   const usage = h(".part");
   const undo = () =>
@@ -244,11 +248,15 @@ function createUploadRow(me, { upload_id: id, files }, projects, reload) {
     );
   const footer = actions(button("Undo import", undo));
   return {
-    element: h("li.import.stack", { "aria-label": nameFiles(files) }, header, body, usage, footer),
+    element: h("li.import.stack", { "aria-label": nameFiles(files) }, header, progress, controls, body, usage, footer),
     /** @param {Api.UploadStatus} status */
-    showStatus({ files, done, cost }) {
+    showStatus(status) {
+      const { files, done, cost, reading, estimate } = status;
       const unfinishedFirst = files.toSorted((a, b) => Number(a.state === "ingested") - Number(b.state === "ingested"));
-      redraw(header, files, () => fold(unfinishedFirst.map(renderFile), 3));
+      const renderFiles = () => unfinishedFirst.map((file) => renderFile(file, Boolean(estimate)));
+      redraw(header, [files, Boolean(estimate)], () => fold(renderFiles(), 3));
+      redraw(progress, status, () => renderProgress(status));
+      redraw(controls, [reading, estimate?.periods], () => renderControls(status, reload));
       redraw(usage, cost, () => renderUsage(cost));
       if (!done) redraw(body, null, () => []);
     },
@@ -262,31 +270,21 @@ function createUploadRow(me, { upload_id: id, files }, projects, reload) {
   };
 }
 
-/** @param {Api.FileStatus} status */
-function renderFile({ name, state, needs_answer, source, items, done, since, until, reason, progress }) {
+/** @param {Api.FileStatus} status @param {boolean} isHalted Its upload is paused or stopped. */
+function renderFile({ name, state, needs_answer, source, items, done, since, until, reason }, isHalted) {
+  const shown = isHalted && state !== "failed" ? "stored" : state;
   const period = since && [...new Set([since, until].map(formatDate))].join(" to ");
   return h(
     "div",
     h(
       ".spread",
       h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), period))),
-      needs_answer && state === "ingested" ? tag("needs an answer", "fair") : tag(...STATES[state]),
+      needs_answer && state === "ingested" ? tag("needs an answer", "fair") : tag(...STATES[shown]),
     ),
-    state === "reading" &&
+    shown === "reading" &&
       h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
-    progress && h("div", h("small", describeProgress(progress))),
-    state === "reading" && reason && h("p", { role: "status" }, reason),
     state === "queued" && h("p.error", reason),
   );
-}
-
-/** @param {Api.ImportProgress} progress */
-function describeProgress({ stage, seconds_left, tokens_left, cost_left }) {
-  const time = seconds_left < 60 ? "less than a minute" : `about ${pluralise(Math.round(seconds_left / 60), "minute")}`;
-  const tokens =
-    tokens_left > 0 &&
-    `about ${formatNumber(Number(tokens_left.toPrecision(2)))} more tokens, ${describeCost(cost_left)}`;
-  return joinParts(STAGES[stage], `${time} left`, tokens);
 }
 
 /** @param {Session} me @param {Api.ConnectionOut} connection @param {Action} reload */

@@ -108,8 +108,8 @@ def test_hidden_files_are_skipped(server: FakeServer, tmp_path: Path) -> None:
 def test_it_waits_through_every_stage(
     server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, stage: str
 ) -> None:
-    server.details = {"progress": {"stage": stage, "seconds_left": 5, "tokens_left": 3000, "cost_left": None}}
-    unfinished = [server.build_status(["a.md"], "reading") | {"done": False}]
+    progress = {"stage": stage, "seconds_left": 5, "tokens_left": 3000, "cost_left": None, "extra_days": 0}
+    unfinished = [server.build_status(["a.md"], "reading") | {"done": False, "progress": progress}]
     build_status = server.build_status
     monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
     assert run_import(write_files(tmp_path, "a.md")) == 0

@@ -1,17 +1,62 @@
-"""The tokens that a running import is said to need."""
+"""The tokens, price and time that an import is said to need."""
 
+from datetime import date, timedelta
 from unittest.mock import Mock
 
-from memory.journal.text_queue import TextAmount
-from memory.journal.uploads import FileRecord
-from serving.api.uploads import estimate_progress
+import pytest
+
+from memory.journal.uploads import DailyText, FileRecord
+from parley.settings import ModelSettings
+from serving.api.import_estimates import Estimator
+
+TODAY = date(2026, 11, 20)
+HISTORY = [DailyText(day=TODAY - timedelta(days=age), count=50, chars=7_000) for age in range(2_000)]
+STORED = FileRecord(name="a.md", sha256="a", state="reading", items=1, done=1)
 
 
-def test_small_files_share_the_tokens_of_one_prompt() -> None:
-    note = FileRecord(name="a.md", sha256="a", state="reading", items=1)
-    amount = TextAmount(chars=100, is_bulk=False)
-    llm = Mock(compute_dollars=lambda _: None)
-    alone, one_of_ten = (estimate_progress(note, dict.fromkeys(files, amount), llm) for files in ("a", "abcdefghij"))
-    assert alone
-    assert one_of_ten
-    assert alone.tokens_left < 10 * one_of_ten.tokens_left < 1.2 * alone.tokens_left
+def build_estimator(**limits: int) -> Estimator:
+    model = ModelSettings.model_validate(limits)
+    llm = Mock(compute_dollars=lambda _: None, settings=Mock(model=model))
+    llm.name = "tiny"
+    return Estimator(llm, TODAY, model.import_tokens_per_day)
+
+
+def test_the_default_allowance_covers_100_000_messages_twice() -> None:
+    estimate = build_estimator().estimate_periods(HISTORY)
+    everything = estimate.periods[0]
+    assert everything.texts == 100_000
+    assert 4_000_000 < everything.tokens < estimate.tokens_left_today / 2
+    assert everything.extra_days == 0
+
+
+def test_a_period_includes_its_first_day() -> None:
+    chosen = TODAY - timedelta(days=1)
+    shortest = build_estimator().estimate_periods(HISTORY, chosen).periods[-1]
+    assert (shortest.since, shortest.texts) == (chosen, 100)
+
+
+def test_a_small_allowance_delays_only_the_periods_that_exceed_it() -> None:
+    periods = build_estimator(import_tokens_per_day=1_000_000).estimate_periods(HISTORY).periods
+    assert periods[0].extra_days == periods[0].tokens // 1_000_000
+    assert periods[-1].extra_days == 0
+
+
+@pytest.mark.parametrize("limits", [{"concurrency": 1}, {"tokens_per_minute": 30_000}, {"requests_per_minute": 3}])
+def test_the_providers_limits_take_time(limits: dict[str, int]) -> None:
+    limited = build_estimator(**limits).estimate_periods(HISTORY).periods[0]
+    unlimited = build_estimator().estimate_periods(HISTORY).periods[0]
+    assert limited.seconds > 2 * unlimited.seconds
+
+
+def test_progress_starts_at_the_estimate() -> None:
+    estimate = build_estimator().estimate_periods(HISTORY).periods[0]
+    progress = build_estimator().estimate_progress([STORED], HISTORY, held=0)
+    assert progress.stage == "extraction"
+    assert (progress.tokens_left, progress.seconds_left) == (estimate.tokens, estimate.seconds)
+
+
+def test_the_last_consolidation_is_a_stage_that_takes_time_and_tokens() -> None:
+    progress = build_estimator().estimate_progress([STORED], [], held=2_000)
+    assert progress.stage == "consolidation"
+    assert progress.seconds_left > 60
+    assert progress.tokens_left > 100_000

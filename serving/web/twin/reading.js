@@ -1,0 +1,42 @@
+// An upload's progress, and the controls that start, pause and stop its reading.
+
+import { patch } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { pluralise } from "../lib/format.js";
+import { actions, button, form } from "../lib/widgets.js";
+import { describeEffort, renderPeriods } from "./estimates.js";
+
+const STAGES = { extraction: "Reading", consolidation: "Comparing with your profile", embedding: "Indexing" };
+
+/** @param {Api.UploadStatus} status */
+export function renderProgress({ progress, files }) {
+  if (!progress) return null;
+  const delay = files.find(({ state, reason }) => state === "reading" && reason)?.reason;
+  if (delay) return h("p", { role: "status" }, delay);
+
+  const { stage, tokens_left: tokens, cost_left: cost, seconds_left: seconds, extra_days } = progress;
+  const left = describeEffort({ tokens, cost, seconds, extra_days });
+  return h("small", stage === "journal" ? "Storing" : `${STAGES[stage]}. Still to go: ${left}`);
+}
+
+/** @param {Api.UploadStatus} status @param {Action} reload */
+export function renderControls({ upload_id: id, reading, since, estimate }, reload) {
+  /** @param {Api.ReadingIn} body */
+  const change = (body) => patch("/uploads/{id}/reading", { id, body }).then(reload);
+  const pause = () => change({ state: "paused" });
+  const stop = () => change({ state: "stopped" });
+  /** @param {Fields} data */
+  const start = (data) => change({ state: "running", since: data.get("since") || null });
+
+  if (reading === "running") return actions(button("Pause", pause), button("Stop and keep what was read", stop));
+  if (!estimate) return null;
+
+  const texts = pluralise(estimate.periods[0].texts, "message or passage", "messages and passages");
+  const lead = h("p", `Not read yet: ${texts}. Your twin can search this text, but has learned nothing from it.`);
+  const choice = form(
+    start,
+    renderPeriods(estimate, since),
+    actions(h("button.primary", "Read"), reading === "paused" && button("Leave it unread", stop)),
+  );
+  return [lead, reading === "paused" ? choice : h("details", h("summary", "Read more of it"), choice)];
+}
