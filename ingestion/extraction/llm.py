@@ -64,7 +64,7 @@ async def _read_batch(
 ) -> list[GroundedBatch]:
     """Ask the LLM about a batch, in halves if necessary."""
     source = segments[0].parent.source
-    harmless = _build_segment(SourceText(text=HARMLESS_TEXT, written_at=source.written_at), author)
+    harmless = _build_segment(SourceText(text=HARMLESS_TEXT, written_at=source.written_at))
     uncached = model.uncached if isinstance(model, CachedModel) else model
     reader = BatchReader(
         request=partial(_request, model, author, known),
@@ -79,14 +79,14 @@ async def _read_batch(
     return [*reader.results, GroundedBatch(reader.set_aside, (), ZoneInfo(author.timezone), unread=unread)]
 
 
-def _build_segment(source: SourceText, author: Author) -> Segment:
+def _build_segment(source: SourceText) -> Segment:
     """Return the whole of a text as a segment."""
     return Segment(IndexedText(0, source), 0, len(source.text))
 
 
-def _isolate(segment: Segment, surroundings: Surroundings, author: Author) -> Segment:
+def _isolate(segment: Segment, surroundings: Surroundings) -> Segment:
     """Return a copy of a segment that a request shows with nothing but these surroundings."""
-    return _build_segment(segment.parent.source.replace(text=segment.text, part=None, **surroundings._asdict()), author)
+    return _build_segment(segment.parent.source.replace(text=segment.text, part=None, **surroundings._asdict()))
 
 
 async def _request(
@@ -101,7 +101,7 @@ async def _request(
     The valid claims of an answer count, whatever becomes of its repair. Raises `LlmUnusable` if there are only others.
     """
     shown = [] if surroundings else _list_shown(known, segments)
-    rendered = [_isolate(segments[0], surroundings, author)] if surroundings else segments
+    rendered = [_isolate(segments[0], surroundings)] if surroundings else segments
     data = "\n".join(_render_request(rendered, author, shown))
     messages = compose_prompt(SYSTEM_PROMPT, "\n".join([*_list_notes(data), data]))
     readings: list[GroundedBatch] = []
