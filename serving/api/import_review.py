@@ -533,8 +533,8 @@ async def describe_authorship(services: Services, person: str, sha256: str) -> F
     speakers: list[FileSpeaker] = []
     for author in sorted(found.authors, key=lambda author: (not author.is_own, -author.messages, author.name)):
         text = samples.get(author.sample, "")
-        if found.candidates[1:]:  # They share one text, so each is shown from where it first names them.
-            text = "".join(text.partition(author.name)[1:])
+        if found.candidates[1:]:  # They share one text, so each is shown with the first line that names them.
+            text = next((line for line in text.splitlines() if author.name in line), "")
         sample = " ".join(text.split())[:_SAMPLE_CHARS]
         speakers.append(FileSpeaker(name=author.name, messages=author.messages, sample=sample, is_person=author.is_own))
     return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
