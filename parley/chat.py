@@ -47,7 +47,7 @@ class Receipt(Value):
 
 def append_receipts(reply: str, receipts: Iterable[str]) -> str:
     """Put the texts of receipts below a reply, as paragraphs, for a reader who gets nothing but text."""
-    return "\n\n".join(filter(None, [reply, *receipts]))
+    return "\n\n".join(text for text in (reply, *receipts) if text)
 
 
 class RecordedEntry(Value):

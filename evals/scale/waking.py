@@ -24,6 +24,7 @@ from memory.retrieval.mem0_store import Mem0Store
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.clock import SystemClock
 from parley.ports import NewMemory
+from parley.records import Memory
 from parley.system.processes import reduce_garbage_collection, tune_interpreter
 from parley.text.caches import clear_caches
 
@@ -75,7 +76,7 @@ async def _measure(conninfo: str, memories: int, seed: int) -> dict[str, float]:
 
 async def _time_searches(store: Mem0Store, question: str) -> tuple[float, float]:
     """Return the CPU seconds of a search with nothing in memory, and of the same search after it."""
-    query = MemoryQuery(question, [OWNER], _NOW, lambda _: True)
+    query = MemoryQuery(question, [OWNER], _NOW, _allow_all)
     clear_caches()
     gc.collect()
 
@@ -87,6 +88,10 @@ async def _time_searches(store: Mem0Store, question: str) -> tuple[float, float]
     woken = time.process_time()
     await namespace.search(query)
     return woken - started, time.process_time() - woken
+
+
+def _allow_all(_: Memory) -> bool:
+    return True
 
 
 def _generate_messages(count: int, seed: int) -> Iterator[NewMemory]:

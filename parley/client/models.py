@@ -315,7 +315,7 @@ class ChatOut(Model):
     answer: str
     """With an LLM, only its words. It may be empty if there are `receipts`."""
     reasons: str = ""
-    """The last receipt, or else the end of `answer`, if it explains decisions. The chat does not keep it."""
+    """The last receipt or the end of `answer`, if it explains decisions. It is not stored."""
     cost: parley.cost.Cost | None = None
 
 

@@ -90,7 +90,7 @@ def chat(
         for text in texts:
             response = _send_message(client, person, text, session)
             receipts = [indent(receipt.text, "  | ") for receipt in response.receipts]
-            report(as_json, response, "\n".join(filter(None, [response.answer, *receipts])))
+            report(as_json, response, "\n".join([response.answer, *receipts]).lstrip("\n"))
 
 
 def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":
