@@ -90,13 +90,18 @@ class EntrySelector:
         written = proposal.searches or await self.write_searches(proposal.question, options)
         return [proposal.question, proposal.description, *join_searches(options), *join_searches(written)]
 
+    @property
+    def needs_searches(self) -> bool:
+        """Whether there is an LLM to write searches, and the profile is too large for its prompts."""
+        current = self._fold.profile.current
+        return self._expand is not None and len(take_within(current, estimate_tokens, BUDGET_TOKENS)) < len(current)
+
     async def write_searches(self, question: str, options: Sequence[str] = ()) -> Sequence[str]:
         """Have the LLM write searches for a question that no parser has read (query expansion).
 
         There are none if the whole profile fits a prompt, or if no LLM answers.
         """
-        current = self._fold.profile.current
-        if self._expand is None or len(take_within(current, estimate_tokens, BUDGET_TOKENS)) == len(current):
+        if self._expand is None or not self.needs_searches:
             return ()
         try:
             return join_searches(await self._expand(question, options))

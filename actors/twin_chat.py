@@ -59,6 +59,7 @@ from parley.text.words import split_words
 log = logging.getLogger(__name__)
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
+_SEARCH_CONTEXT = 2  # earlier messages that the writer of searches sees
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
 _PRECAUTION = "To be safe, I have made your previous message private"
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
@@ -168,7 +169,7 @@ class TwinChat:
 
         fresh: list[Memory] = []
         if self._dependencies.model or sent.tool or not is_owner or needs_search(sent.content, fold.name):
-            written = await self._memory.selector.write_searches(sent.content) if is_owner and not sent.tool else ()
+            written = await self._write_searches(message, search) if is_owner and not sent.tool else ()
             fresh = await self._load_fresh(message)
             found = await self._retrieve(search, fresh, written)
         else:
@@ -182,6 +183,19 @@ class TwinChat:
         toolbox = self._build_toolbox(search, fresh)
         has_llm = self._dependencies.model is not None
         return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, has_llm)
+
+    async def _write_searches(self, message: StoredEvent[MessageSent], search: RetrievalRequest) -> Sequence[str]:
+        """Have an LLM write searches for the owner's message, which it reads after their previous ones.
+
+        It sees no answer: that may quote other people, whose erasure would not reach the cached searches.
+        """
+        if not self._memory.selector.needs_searches:
+            return ()
+
+        turns = [turn for turn in await self._retrieval.load_turns(search) if _precedes(turn, message)]
+        request = build_request(search, Retrieved(turns=turns), self._memory.fold, self._dependencies.clock.now())
+        earlier = [turn.content for turn in request.history if turn.role == "user"]
+        return await self._memory.selector.write_searches("\n\n".join([*earlier[-_SEARCH_CONTEXT:], search.text]))
 
     async def _generate_reply(self, exchange: _Exchange) -> Reply:
         """Have the generator answer the message, or recognise its command.

@@ -256,3 +256,13 @@ async def test_memories_are_indexed_for_the_first_question_and_not_for_a_stateme
     index.assert_not_called()
     assert "Gaivota" in (await send(world, "Where is my bike?", "What is my boat called?")).full_text
     index.assert_called_once()
+
+
+async def test_the_writer_of_searches_sees_earlier_messages_unless_forgotten(monkeypatch: pytest.MonkeyPatch) -> None:
+    write_searches = AsyncMock(return_value=())
+    monkeypatch.setattr("actors.selection.EntrySelector.needs_searches", True)
+    monkeypatch.setattr("actors.selection.EntrySelector.write_searches", write_searches)
+    model = ScriptedModel("[statement]", *script_command("forget", "Forget the jazz.", "jazz"), "Soup. [chat]")
+
+    await send(make_world(model), "I love jazz.", "Forget the jazz.", "What shall I cook?", "And tomorrow?")
+    write_searches.assert_awaited_with("What shall I cook?\n\nAnd tomorrow?")
