@@ -267,3 +267,8 @@ def test_surrounding_passages_come_by_distance_and_without_the_forgotten() -> No
     namespace = Namespace("mel", AsyncMock(), [*reversed(passages), *passages])
     namespace.forget(["j1"])
     assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
+
+    namespace.forget(["j2"])
+    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["4", "5", "0"]
+    namespace.add(passages[2])
+    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
