@@ -69,7 +69,7 @@ async def test_search_and_list_return_same_memory(memory_store: Mem0Store) -> No
     [found] = await memory_store.search("ana", "peanuts")
     [listed] = await memory_store.list_memories("ana")
 
-    assert found.model_copy(update={"score": 0.0}) == listed
+    assert found.with_score(0.0) == listed
 
 
 async def test_writing_twice_leaves_one_row(memory_store: Mem0Store) -> None:
