@@ -37,6 +37,7 @@ WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.
 SlowModel = Annotated[bool, Option("--slow-model", help="Run the cases at once, with long timeouts.")]
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
+Baseline = Annotated[Path | None, Option(resolve_path=True, help="Also measure this checkout, with its .venv.")]
 Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
 
 
@@ -415,9 +416,7 @@ def imports(
     data: Data,
     messages: Annotated[int, Option(min=100, help="In all ten files. Beyond 9,000, the chats repeat.")] = 9_000,
     delay: Annotated[float, Option(min=0, help="Seconds that the scripted LLM takes for a call.")] = 10,
-    baseline: Annotated[
-        Path | None, Option(resolve_path=True, help="Also measure this checkout, with its .venv.")
-    ] = None,
+    baseline: Baseline = None,
 ) -> Benchmark:
     """Measure the calls, tokens and time of importing REALTALK's chats, with a scripted LLM."""
     from evals.imports import print_result, run
@@ -431,6 +430,17 @@ def footprint() -> Benchmark:
     from evals.footprint import run
 
     return Benchmark(run)
+
+
+@register
+def small_files(
+    life: Annotated[Path, Option(exists=True, dir_okay=False, help="One life of LifeBench, as JSON.")],
+    baseline: Baseline = None,
+) -> Benchmark:
+    """Measure the CPU time of importing a zip of small files offline. --limit sets the number of records."""
+    from evals.small_files import print_result, run
+
+    return Benchmark(run, life, print_result, {"baseline": baseline})
 
 
 @app.command()

@@ -20,12 +20,18 @@ from parley.system.processes import ProcessId, list_process_tree
 from scenarios.reporting import Figures, Progress
 
 _ROUNDS = 3
-_SETTLE_S = 10  # for the background work that a command leaves behind
+SETTLE_S = 10  # for the background work that a command leaves behind
 _IDLE_S = 20
 _INHERITED = ("PATH", "HOME", "XDG_CACHE_HOME", "HF_HOME", "PARLEY_MODELS_DIR")
 _NOTE = "I am Ana. I work at Siemens in Munich. I love hiking, and I dislike loud bars."
 
 type _Footprint = dict[str, Figures]
+
+
+def list_server_pids(folder: Path) -> set[int]:
+    """Return the processes of the server whose state is below a folder, including Ray's and the databases'."""
+    roots = filter(None, map(ProcessId.read, folder.rglob("*.pid")))
+    return {pid for root in roots for pid in list_process_tree(root.pid)}
 
 
 class _Installation:
@@ -51,15 +57,10 @@ class _Installation:
         )
         return time.monotonic() - started
 
-    def list_pids(self) -> set[int]:
-        """Return the server's processes, including Ray's and the databases'."""
-        roots = filter(None, map(ProcessId.read, self.folder.rglob("*.pid")))
-        return {pid for root in roots for pid in list_process_tree(root.pid)}
-
     def measure_memory_mb(self) -> float:
         """Return the sum of proportional set sizes, in which a shared page counts once."""
         total = 0
-        for pid in self.list_pids():
+        for pid in list_server_pids(self.folder):
             with suppress(psutil.NoSuchProcess):
                 total += psutil.Process(pid).memory_full_info().pss
         return total / 2**20
@@ -67,7 +68,7 @@ class _Installation:
     def measure_cpu_s(self) -> float:
         """Return the CPU time so far, including that of child processes that have exited."""
         total = 0.0
-        for pid in self.list_pids():
+        for pid in list_server_pids(self.folder):
             with suppress(psutil.NoSuchProcess):
                 times = psutil.Process(pid).cpu_times()
                 total += times.user + times.system + times.children_user + times.children_system
@@ -75,7 +76,7 @@ class _Installation:
 
     def measure_idle(self) -> Figures:
         """Return the memory, and the CPU use in per cent of one core, while nobody uses the server."""
-        time.sleep(_SETTLE_S)
+        time.sleep(SETTLE_S)
         before = self.measure_cpu_s()
         time.sleep(_IDLE_S)
         return {"idle_cpu_%": 100 * (self.measure_cpu_s() - before) / _IDLE_S, "MB": self.measure_memory_mb()}
