@@ -155,7 +155,7 @@ class GraphitiGraph:
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
-            relations: Those to search. By default, statements, votes and authored documents.
+            relations: Those to search. By default, statements and votes.
         """
         if not query.strip():
             return []

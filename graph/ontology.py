@@ -78,6 +78,19 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
 LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.SUPERSEDES})
 """Searched only by the decision log, which knows what has been superseded."""
 
+STRUCTURAL_RELATIONS = frozenset(
+    {
+        Relation.HAS_TWIN,
+        Relation.ON,
+        Relation.AUTHORED,
+        Relation.MENTIONS,
+        Relation.REVISES,
+        Relation.CHATTED,
+        Relation.SUPERSEDES,
+    }
+)
+"""They only connect nodes. Queries follow them, but no search looks for them, so they are not embedded."""
+
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER)
 """Alternative attitudes to one thing. The latest supersedes the others in its slot."""
 
@@ -114,7 +127,7 @@ def describe_fact(fact: Fact) -> str:
 
     A search selects the voter, so the name is left out and equal votes share a vector.
     """
-    if fact.relation in (Relation.ON, Relation.SUPERSEDES):
+    if fact.relation in STRUCTURAL_RELATIONS:
         return ""
     return fact.text.removeprefix(f"{fact.source.name} ") if fact.relation == Relation.VOTED else fact.text
 

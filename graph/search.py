@@ -16,15 +16,11 @@ from graphiti_core.search.search_config import (
 from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
-from graph.ontology import LOG_RELATIONS, RELATIONS, Label, Relation
+from graph.ontology import LOG_RELATIONS, RELATIONS, STRUCTURAL_RELATIONS, Label, Relation
 from parley.records import Entity, Fact
 from parley.text.words import SEARCH_STOP_WORDS
 
-_SEARCHED_RELATIONS = sorted(
-    RELATIONS
-    - LOG_RELATIONS
-    - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED, Relation.SAID, Relation.REVISES}
-)
+_SEARCHED_RELATIONS = sorted(RELATIONS - STRUCTURAL_RELATIONS - LOG_RELATIONS - {Relation.SAID})
 _MAX_KEYWORDS = 60  # each is one lookup in the full-text index
 
 
@@ -47,7 +43,7 @@ async def search_facts(
         source: The source that facts must have, or None for any.
         period: Start and end in UTC. Facts must be valid at some time in between.
         limit: The maximum number of facts.
-        relations: Those to search. By default, statements, votes and authored documents.
+        relations: Those to search. By default, statements and votes.
     """
     filters = SearchFilters(
         edge_types=[str(relation) for relation in relations or _SEARCHED_RELATIONS],

@@ -254,7 +254,7 @@ class FactGraph(Protocol):
         limit: int = 5,
         relations: Sequence[str] = (),
     ) -> list[Fact]:
-        """Search statements, votes and authored documents by meaning and keywords, best first.
+        """Search statements and votes by meaning and keywords, best first.
 
         Args:
             group: The group to search.

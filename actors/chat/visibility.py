@@ -23,8 +23,6 @@ from parley.records import Evidence
 from parley.text.quotation import split_quotable
 from parley.text.words import normalise_text, split_words
 
-_BOOKKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED, Relation.ON})
-
 
 def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold, now: datetime) -> AnswerRequest:
     """Build the request to answer a chat message, from the profile and the evidence that its sender may see.
@@ -115,7 +113,7 @@ class _View:
         for fact in found.facts:
             if fact.relation == Relation.VOTED and not (self._is_owner and fact.source.key == self._fold.person):
                 continue  # other people's votes are read in their room, under their disclosure settings
-            if fact.relation not in _BOOKKEEPING and not self._is_withheld(str(fact.attributes.get("quote", ""))):
+            if not self._is_withheld(str(fact.attributes.get("quote", ""))):
                 yield Evidence(
                     id=fact.evidence_id, source="graph", quote=fact.text, whose="record", valid_from=fact.valid_at
                 )

@@ -23,6 +23,13 @@ async def test_anchored_search_finds_own_fact_among_many(graph: GraphitiGraph) -
     assert [fact.text for fact in found] == ["Ana likes quiet beach at dusk"]
 
 
+async def test_the_name_of_a_file_takes_no_place_among_the_results(graph: GraphitiGraph) -> None:
+    authored = make_fact("AUTHORED", "camping.md", day(3), target=document("ab", "camping.md"))
+    await graph.put_facts([authored, make_fact("LIKES", "tents", day(3))])
+    found = await graph.search("person-ana", "camping", anchor=ANA, at=NOW)
+    assert [fact.relation for fact in found] == ["LIKES"]
+
+
 async def test_search_ranks_and_limits(graph: GraphitiGraph) -> None:
     await graph.put_facts([make_fact("LIKES", about, day(3)) for about in ("opera", "tent camping", "jazz", "camping")])
     found = await graph.search("person-ana", "camping in a tent", anchor=ANA, at=NOW, limit=2)

@@ -10,6 +10,7 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
+from graph.ontology import STRUCTURAL_RELATIONS
 from graph.projection import build_project_facts
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.project_copies import build_shared_events
@@ -69,7 +70,8 @@ class FakeGraph:
         pass
 
     async def search(self, group: str, query: str, *, anchor: Entity | None, at: datetime, **_: int) -> list[Fact]:
-        return [fact for fact in self.stored if fact.group == group][-12:]
+        latest = [fact for fact in self.stored if fact.group == group][-12:]
+        return [fact for fact in latest if fact.relation not in STRUCTURAL_RELATIONS]
 
     async def search_entities(self, group: str, text: str, **_: object) -> list[Entity]:
         return []
