@@ -376,6 +376,14 @@ WHERE (w.version IS NULL OR o.version < w.version) AND o.stream <> ALL(%(but)s::
 ORDER BY o.id
 LIMIT %(limit)s;
 
+-- name: gathering_streams
+SELECT 'twin/' || u.person FROM upload u
+WHERE u.id = ANY(ARRAY(SELECT upload FROM upload_file WHERE state = 'queued' AND place >= %(few_files)s))
+  AND NOT EXISTS (
+    SELECT FROM outbox o
+    WHERE o.stream = 'twin/' || u.person
+      AND (o.transaction_id <> u.transaction_id OR o.waiting_since <= now() - make_interval(secs => %(longest_s)s)));
+
 -- name: outbox_done
 DELETE FROM outbox WHERE id = ANY(%(ids)s);
 
@@ -772,11 +780,12 @@ RETURNING f.upload, f.place;
 UPDATE upload_file SET version = %(version)s, code = NULL, reason = NULL
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
 
--- Does nothing if the file is being read again, or has gained events, since it was listed.
--- name: file_ingested
-UPDATE upload_file f SET state = 'ingested', reason = NULL FROM upload u
-WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND f.version = %(version)s
-  AND u.id = f.upload
+-- Passes over a file that is being read again, or has gained events, since it was listed.
+-- name: files_ingested
+UPDATE upload_file f SET state = 'ingested', reason = NULL
+FROM unnest(%(uploads)s::text[], %(places)s::int[], %(versions)s::bigint[]) AS given (upload, place, version)
+JOIN upload u ON u.id = given.upload
+WHERE f.upload = given.upload AND f.place = given.place AND f.state = 'reading' AND f.version = given.version
   AND NOT EXISTS (SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting' AND q.sha256 = f.sha256)
 RETURNING u.person;
 

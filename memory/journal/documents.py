@@ -211,21 +211,23 @@ class DocumentStore:
         """
         return await self._postgres.fetch_records(FileRecord, "doubtful_files", person=person, uploads=uploads)
 
-    async def mark_ingested(self, file: JournalledFile) -> bool:
-        """Mark a file as fully projected. After a person's last, queue the search for named entities.
+    async def mark_ingested(self, *files: JournalledFile) -> int:
+        """Mark files as fully projected. After a person's last, queue the search for named entities.
 
         Returns:
-            False if the file has changed since `list_unprojected_files` returned it.
+            How many were marked. A file that has changed since `list_unprojected_files` returned it is not.
         """
+        columns = {
+            "uploads": [file.upload for file in files],
+            "places": [file.place for file in files],
+            "versions": [file.version for file in files],
+        }
 
-        async def work(connection: Connection) -> bool:
-            where = {"upload": file.upload, "place": file.place, "version": file.version}
-            cursor = await connection.execute(SQL["file_ingested"], where)
-            row = await cursor.fetchone()
-            if row is None:
-                return False
-            await enqueue_entity_job_if_idle(connection, row[0])
-            return True
+        async def work(connection: Connection) -> int:
+            cursor = await connection.execute(SQL["files_ingested"], columns)
+            for (person,) in set(await cursor.fetchall()):
+                await enqueue_entity_job_if_idle(connection, person)
+            return cursor.rowcount
 
         return await self._postgres.run(work)
 

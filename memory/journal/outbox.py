@@ -6,6 +6,7 @@ from itertools import groupby
 
 from memory.journal.events import PROJECTED_KINDS
 from memory.journal.rows import InvalidEventError, parse_stored_event
+from memory.journal.uploads import PARALLEL_FILES
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
@@ -96,6 +97,14 @@ class Outbox:
             for stream, group in groupby(rows, lambda row: row.stored.stream)
         ]
         return sorted(batches, key=lambda batch: batch.rows[0].id)
+
+    async def list_gathering(self, longest_s: float) -> list[str]:
+        """List the streams that an upload of many files is still adding to, so that waiting gives a larger batch.
+
+        A stream is left out as soon as it has any other pending event, or one that has waited for `longest_s`.
+        """
+        rows = await self._postgres.fetch_all("gathering_streams", few_files=PARALLEL_FILES, longest_s=longest_s)
+        return [stream for (stream,) in rows]
 
     async def acknowledge(self, ids: Sequence[int]) -> None:
         """Delete rows whose events have been projected."""

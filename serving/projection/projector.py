@@ -37,6 +37,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_ROWS = 500
 _BATCH_FACTS = 200
+_MAX_GATHERING_S = 10.0  # how long the events of one file wait for those of the next files of its upload
 _MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
 
 
@@ -73,11 +74,13 @@ class Projector:
 
     Attributes:
         has_files: Whether an uploaded file was waiting for the last step, and with it the person who uploaded it.
+        is_gathering: Whether the last step let the events of an upload of many files wait for a larger batch.
         is_behind: Whether the last step left work for the next.
     """
 
     def __init__(self, dependencies: ProjectorDependencies) -> None:
         self.has_files = False
+        self.is_gathering = False
         self.is_behind = False
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
@@ -93,10 +96,14 @@ class Projector:
         """
         projected = await self._collect_finished()
 
-        batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=[*self._running])
+        gathering = await self._deps.outbox.list_gathering(_MAX_GATHERING_S)
+        self.is_gathering = bool(gathering)
+
+        busy = [*self._running, *gathering]
+        batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
         is_full = sum(len(batch.rows) for batch in batches) == _BATCH_ROWS
         if is_full:  # One long import can fill the page, and must not hide the other streams.
-            busy = [*self._running, *(batch.stream for batch in batches)]
+            busy += [batch.stream for batch in batches]
             batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
 
         for batch in batches:
@@ -283,9 +290,9 @@ class Projector:
         """Mark files as ingested once their twin has projected their last event."""
         files = await self._deps.documents.list_unprojected_files()
         self.has_files = bool(files)
-        for file in files:
-            stream = twin_address(file.person)
-            if await self._deps.leases.get_position(stream) >= file.version:
+        for person in {file.person for file in files}:
+            position = await self._deps.leases.get_position(twin_address(person))
+            if projected := [file for file in files if file.person == person and file.version <= position]:
                 if self._deps.recounts:
-                    await self._deps.recounts.follow_reading(file.person)
-                await self._deps.documents.mark_ingested(file)
+                    await self._deps.recounts.follow_reading(person)
+                await self._deps.documents.mark_ingested(*projected)

@@ -141,7 +141,9 @@ class ProjectorHost(RoomHost):
             except Exception as error:  # One failing step must not stop the other.
                 log.warning("a projector step failed", exc_info=error)
 
-        if not projector.has_files:  # Under load, wait for larger batches: requests take priority over projections.
+        if projector.is_gathering:  # Each of the upload's files would wake it in vain.
+            await asyncio.sleep(_MAX_BATCH_DELAY_S)
+        elif not projector.has_files:  # Under load, wait for larger batches: requests take priority over projections.
             await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
         if not projector.is_behind:
             with suppress(TimeoutError):

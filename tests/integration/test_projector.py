@@ -7,7 +7,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import FileKey, NewFile, NewUpload
 from parley.journal import StoredEvent
+from serving.ingestion_composition import build_ingestion_stores
 from tests.integration.twin_fixtures import open_harness
 
 
@@ -56,3 +59,35 @@ async def test_long_backlog_does_not_hide_other_streams(
                 await harness.say(uid, "Anybody there?", "s", message)
         await harness.projector().step()
         assert await harness.adapters.outbox.count_pending("twin/second", 2) == 0
+
+
+async def test_an_upload_of_many_files_is_projected_in_batches(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("memory.journal.outbox.PARALLEL_FILES", 2)
+    monkeypatch.setattr("serving.projection.projector._MAX_GATHERING_S", 3600)
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        await harness.activate(await harness.person("diarist"))
+        documents = harness.adapters.documents
+        notes = [NewFile(name=f"{day}.md", media_type="text/markdown", data=b"Day %d." % day) for day in range(5)]
+        upload = await documents.create_upload(NewUpload("diarist", None, notes, "notes"))
+        pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
+        await harness.project_everything()
+
+        async def count_ingested_after(place: int) -> int:
+            await pipeline.import_file(FileKey(upload=upload, place=place))
+            await harness.projector().step()
+            return sum(file.state == "ingested" for file in (await documents.get_upload(upload)).files)
+
+        assert await count_ingested_after(0) == 0
+
+        await harness.say("diarist", "Anybody there?", "s", "m1")
+        assert await count_ingested_after(1) == 2, "a message does not wait"
+        await harness.project_everything()
+
+        with monkeypatch.context() as later:
+            later.setattr("serving.projection.projector._MAX_GATHERING_S", 0)
+            assert await count_ingested_after(2) == 3, "the wait is limited"
+
+        assert await count_ingested_after(3) == 3
+        assert await count_ingested_after(4) == 5, "the last file does not wait"
