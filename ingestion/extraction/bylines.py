@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
@@ -48,6 +49,7 @@ class Byline(NamedTuple):
     is_declared: bool = False
 
 
+@lru_cache(maxsize=8)  # Several steps of an import ask whose text it is.
 def find_byline(text: str, person: Author) -> Byline:
     """Return the writer in the front matter, head or signature of a text that `person` has uploaded, if there is one.
 
