@@ -10,7 +10,7 @@ import hashlib
 import logging
 import math
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import UTC, date, datetime
 
 from ingestion.events.items import DocumentItems
@@ -92,6 +92,11 @@ class IngestionPipeline:
 
     def __init__(self, stores: IngestionStores) -> None:
         self._stores = stores
+
+    async def import_files(self, files: Sequence[FileKey]) -> JobOutcome:
+        """Make one attempt at each file, and ask for a retry if any needs one. A retry passes over finished files."""
+        outcomes = [await self.import_file(file) for file in files]
+        return next((outcome for outcome in outcomes if outcome.again), DONE)
 
     async def import_file(self, place: FileKey) -> JobOutcome:
         """Make one attempt to import a queued file, and return whether and when to try again."""

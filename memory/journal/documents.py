@@ -30,6 +30,7 @@ from memory.journal.uploads import (
     SourceProgress,
     StoredDocument,
     StoredUpload,
+    plan_runs,
 )
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.errors import RequestError
@@ -91,8 +92,8 @@ class DocumentStore:
             cursor = connection.cursor()
             await cursor.executemany(SQL["put_document"], [row for row in rows if not row["code"]])
             inserted = [row for row in rows if await _insert_file(connection, row)]
-            readable = [FileKey(upload=id, place=row["place"]) for row in inserted if not row["code"]]
-            await enqueue(connection, [file.job for file in readable])
+            sizes = {row["place"]: row["size"] for row in inserted if not row["code"]}
+            await enqueue(connection, [run.job for run in plan_runs(id, sizes)])
 
             if extra_write is not None:
                 await extra_write(connection)

@@ -1,14 +1,16 @@
 """Data types for uploads, their files and dead letters."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from itertools import groupby
 from typing import Literal, override
 
 from pydantic import Field, computed_field
 
 from memory.jobs import NewJob
 from parley.identity import PersonId, ProjectId
+from parley.iterables import batch_by_size
 from parley.profile.extraction import Caution
 from parley.profile.sources import identify_connection
 from parley.records import Value
@@ -16,10 +18,13 @@ from parley.records import Value
 FileState = Literal["queued", "reading", "ingested", "failed"]
 
 READ_FILE_TASK = "read_file"
-"""The task that reads one file. Its arguments are `upload` and `place`."""
+"""The task that reads a file, or several small ones. Its arguments are a `FileRun`."""
 
 PARALLEL_FILES = 32
 """How many files of one upload are in progress at a time, so that a large folder leaves room for other uploads."""
+
+_RUN_FILES = 16
+_RUN_BYTES = 100_000
 
 _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as strict until you mark it “Not strict” in your profile.",
@@ -128,8 +133,48 @@ class FileKey(Value):
     @property
     def job(self) -> NewJob:
         """The job that reads this file."""
-        lock = f"file:{self.upload}:{self.place % PARALLEL_FILES}"
-        return NewJob(task=READ_FILE_TASK, args={"upload": self.upload, "place": self.place}, lock=lock)
+        return FileRun(upload=self.upload, place=self.place).job
+
+
+class FileRun(Value):
+    """The files of an upload that one job reads: the one at `place`, and those at the `further` places."""
+
+    upload: str
+    place: int
+    further: tuple[int, ...] = ()
+
+    @property
+    def files(self) -> list[FileKey]:
+        """The files, in order."""
+        return [FileKey(upload=self.upload, place=place) for place in (self.place, *self.further)]
+
+    @property
+    def job(self) -> NewJob:
+        """The job that reads these files."""
+        lock = f"file:{self.upload}:{_choose_lane(self.place)}"
+        return NewJob(task=READ_FILE_TASK, args=self.model_dump(exclude_defaults=True), lock=lock)
+
+
+def plan_runs(upload: str, sizes: Mapping[int, int]) -> Iterator[FileRun]:
+    """Divide an upload's files among jobs. Small neighbours share one, since a job costs as much as reading a note.
+
+    Args:
+        upload: The upload's ID.
+        sizes: The bytes of each file, by its place.
+    """
+    for _, neighbours in groupby(sizes, _choose_lane):
+        for first, *further in batch_by_size(neighbours, lambda place: sizes[place], _RUN_BYTES):
+            yield FileRun(upload=upload, place=first, further=tuple(further))
+
+
+def _choose_lane(place: int) -> int:
+    """Return the lane of the file at this place. A lane runs one job at a time, so no file is read twice at once.
+
+    The first files have a lane each, so that a few large ones are read in parallel.
+    """
+    if place < PARALLEL_FILES:
+        return place
+    return place // _RUN_FILES % PARALLEL_FILES
 
 
 class FileJob(FileKey):

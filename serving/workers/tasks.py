@@ -21,7 +21,15 @@ from ingestion.polling import ConnectorPoller
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
-from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, READ_FILE_TASK, FileKey, FilePreview, ReadingChoice
+from memory.journal.uploads import (
+    ASK_IF_LARGE,
+    READ_ALL,
+    READ_FILE_TASK,
+    FileKey,
+    FilePreview,
+    FileRun,
+    ReadingChoice,
+)
 from parley.errors import LlmOverBudget, LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -98,7 +106,8 @@ class Dispatcher:
     async def _run(self, task: str, args: dict[str, Any], model: ChatModel | None) -> JobOutcome | None:
         """Run one step of the task with this name. None means that it is done."""
         if task == READ_FILE_TASK:
-            return await self._pool.run(_import_file, FileKey.model_validate(args), model is not None)
+            files = FileRun.model_validate(args).files
+            return await self._pool.run(_import_files, files, model is not None, can_wait=len(files) > 1)
         if task == READ_TEXT_TASK:
             has_next_step = await self._read_text(args["person"], model)
             if not has_next_step:
@@ -203,9 +212,9 @@ async def _load_parsers(adapters: Adapters) -> None:
     build_ingestion_stores(adapters)
 
 
-async def _import_file(adapters: Adapters, file: FileKey, has_llm: bool) -> JobOutcome:
-    """Run the import pipeline on one uploaded file, in a worker."""
-    return await IngestionPipeline(build_ingestion_stores(adapters, has_llm=has_llm)).import_file(file)
+async def _import_files(adapters: Adapters, files: list[FileKey], has_llm: bool) -> JobOutcome:
+    """Run the import pipeline on uploaded files, in a worker."""
+    return await IngestionPipeline(build_ingestion_stores(adapters, has_llm=has_llm)).import_files(files)
 
 
 async def _read_files_offline(adapters: Adapters, person: str) -> bool:

@@ -9,7 +9,7 @@ from ingestion.extraction.job import build_extractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
-from memory.journal.uploads import FileRecord, NewFile
+from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
@@ -139,3 +139,26 @@ async def test_the_llm_is_told_the_kind_of_source_and_each_wording_is_kept(
     await import_file(harness, uid, file, model)
     assert kind in model.prompts[0].partition("<source>")[2].partition("</source>")[0]
     assert {statement.audience: statement.wording for statement in await load_statements(harness, uid)} == wordings
+
+
+async def test_files_that_share_a_job_fail_and_are_retried_alone(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uid = await harness.person("shared-job")
+    documents = harness.adapters.documents
+    broken = NewFile(name="broken.json", media_type="application/json", data=b"\x00\x01\x02")
+    files = [build_file("note", uid, "I love tea."), broken, build_file("note", uid, "I love jazz.")]
+    upload = await documents.create_upload(NewUpload(uid, None, files, "shared-job"))
+    places = [FileKey(upload=upload, place=place) for place in range(3)]
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+
+    async def fail_once(*_: object) -> bool:
+        monkeypatch.undo()
+        raise SyncError("the connection was lost")
+
+    monkeypatch.setattr(DocumentStore, "mark_read", fail_once)
+    assert (await pipeline.import_files(places)).again
+    assert [file.state for file in (await documents.get_upload(upload)).files] == ["queued", "failed", "reading"]
+
+    assert not (await pipeline.import_files(places)).again
+    assert [file.state for file in (await documents.get_upload(upload)).files] == ["reading", "failed", "reading"]
