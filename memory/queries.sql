@@ -159,6 +159,10 @@ SELECT status NOT IN ('draft', 'closed')
        AND (summary_version >= input_version AND summary::jsonb ->> 'phase' = 'done') IS NOT true
 FROM room WHERE stream = %(stream)s;
 
+-- name: event_by_key
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM event e WHERE e.stream = %(stream)s AND e.key = %(key)s;
+
 -- name: events_by_key
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(streams)s::text[], %(keys)s::text[]) AS wanted (stream, key)
@@ -539,7 +543,7 @@ ON CONFLICT (uid) DO UPDATE SET
     transaction_id = excluded.transaction_id;
 
 -- name: person
-SELECT n, uid, name, aliases, timezone FROM unnest(%(uid)s::text[]) WITH ORDINALITY AS call (id, n),
+SELECT n, uid, name, aliases, timezone FROM unnest((SELECT %(uid)s::text[])) WITH ORDINALITY AS call (id, n),
      LATERAL (SELECT * FROM person WHERE uid = id LIMIT 1) found;
 
 -- name: people
@@ -549,7 +553,7 @@ SELECT uid, name, aliases, timezone FROM person WHERE uid = ANY(%(uids)s)
 ORDER BY uid;
 
 -- name: memberships
-SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (uid, n),
+SELECT n, project FROM unnest((SELECT %(person)s::text[])) WITH ORDINALITY AS call (uid, n),
      LATERAL (SELECT project FROM project_member WHERE person = uid OFFSET 0) found;
 
 -- name: put_project
@@ -978,10 +982,11 @@ ORDER BY e.version;
 
 -- See `FileQueries.read_claims`.
 -- name: claims
+-- Planning this costs ten times as much as running it, so its parameters are hidden as in `events_after`.
 WITH topics AS (
-    SELECT unnest(%(topics)s::text[]) AS topic
+    SELECT unnest((SELECT %(topics)s::text[])) AS topic
     UNION SELECT payload ->> 'topic'
-    FROM with_marks(ARRAY(SELECT %(stream)s || '/sentence/' || unnest(%(sentences)s::text[])))
+    FROM with_marks(ARRAY(SELECT %(stream)s || '/sentence/' || unnest((SELECT %(sentences)s::text[]))))
 ), related AS (
     SELECT id, payload FROM with_marks(ARRAY(
         SELECT %(stream)s || '/topic/' || md5(split_part(topic, '|', 1)) FROM topics
@@ -991,10 +996,10 @@ WITH topics AS (
     UNION SELECT (SELECT id FROM event WHERE id = named::uuid AND kind = 'preference_stated')
           FROM related, jsonb_array_elements_text(payload -> 'ids') AS named
     UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'restrictions_kept'
-    UNION SELECT id FROM event WHERE %(all_topics)s AND stream = %(stream)s AND kind = 'preference_stated'
+    UNION SELECT id FROM event WHERE (SELECT %(all_topics)s::boolean) AND stream = %(stream)s AND kind = 'preference_stated'
     UNION SELECT id FROM event
-          WHERE stream = %(stream)s AND kind = 'preference_stated' AND file_of(payload) = ANY(%(files)s::text[])
-    UNION SELECT (SELECT id FROM event WHERE stream = %(stream)s AND key = given) FROM unnest(%(keys)s::text[]) AS given)
+          WHERE stream = %(stream)s AND kind = 'preference_stated' AND file_of(payload) = ANY((SELECT %(files)s::text[])::text[])
+    UNION SELECT (SELECT id FROM event WHERE stream = %(stream)s AND key = given) FROM unnest((SELECT %(keys)s::text[])) AS given)
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.id = ANY(ARRAY(
@@ -1006,7 +1011,7 @@ ORDER BY e.version;
 -- name: events_of_files
 WITH own AS (
     SELECT id, payload FROM event
-    WHERE stream = %(stream)s AND file_of(payload) = ANY(%(files)s::text[])
+    WHERE stream = %(stream)s AND file_of(payload) = ANY((SELECT %(files)s::text[])::text[])
       AND kind IN ('document_imported', 'chunk_imported', 'entities_found', 'preference_stated', 'calendar_covered',
                    'appointment_imported')
       AND (kind = 'appointment_imported' OR item_of(payload) IS NULL))

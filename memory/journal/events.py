@@ -250,7 +250,7 @@ class PostgresJournal:
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        events = await self.query_events("events_by_key", streams=[stream], keys=[key])
+        events = await self.query_events("event_by_key", stream=stream, key=key)
         return events[0] if events else None
 
     async def find_by_id(self, id: str) -> StoredEvent | None:
