@@ -221,7 +221,7 @@ class More(Value):
 
     n: int | None = None  # the number of its text
     replaces: tuple[int, ...] = ()  # the numbers of known entries
-    written: str | None = Field(default=None, description="diary entry's date")
+    written: str | None = Field(default=None, description="its diary entry's ISO date")
     since: str | None = None
     until: str | None = None
     over: str | None = Field(default=None, description="preferred to")

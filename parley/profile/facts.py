@@ -136,7 +136,7 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
 
 class WorldFact(ExtractedClaim):
-    """A checkable fact that could change a choice. object: its name. available: false if closed."""
+    """A checkable fact that could change a choice. object: its name. available: false if closed. price: per person."""
 
     kind: Literal["knowledge"]
     object: str
