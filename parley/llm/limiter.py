@@ -59,6 +59,7 @@ class Permit:
         units: What it takes from each bucket.
         deadline: When it stops waiting in the queue.
         reported: For the holder to set: the limit and the remainder of each unit, as the provider reported them.
+        may_time_out: For the holder to set: a timeout is no sign of an outage, as the request may just be too long.
         answered_before: `EndpointTraffic.answered` at its start.
         spent: Each bucket's `spent` at its start.
         peers: The most requests that ran beside it.
@@ -70,6 +71,7 @@ class Permit:
     deadline: float
     granted: asyncio.Future[None] = field(default_factory=asyncio.Future[None])
     reported: dict[str, tuple[int, int]] = field(default_factory=dict)
+    may_time_out: bool = False
     started_at: float = 0
     answered_before: int = 0
     spent: dict[str, int] = field(default_factory=dict)
@@ -322,7 +324,7 @@ class EndpointLimiter:
                     traffic.pause(retry_after_s, self.now)
                 if isinstance(error, LlmThrottled):
                     traffic.record_throttle(permit.started_at, retry_after_s, self.now)
-                else:
+                elif not (permit.may_time_out and error.context.get("is_timeout")):
                     traffic.record_failure(permit.started_at, self.now, is_lasting=not error.retryable)
                     traffic.last_failure = str(error)
             case _:  # A cancelled request says nothing about the endpoint.

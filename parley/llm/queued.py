@@ -8,6 +8,7 @@ from contextvars import ContextVar
 
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
+from parley.llm.cause import Priority
 from parley.llm.limiter import EndpointLimiter, Permit, TrafficStore
 from parley.llm.provider_errors import LlmThrottled
 from parley.settings import ModelSettings
@@ -64,6 +65,7 @@ class RequestQueue:
         while True:
             try:
                 async with self.limiter.admit(place, tokens, deadline) as permit:
+                    permit.may_time_out = place.priority is Priority.BACKGROUND and not RETRIES_TIMEOUTS.get()
                     return await send(permit)
             except (LlmUnavailable, LlmRefusal, LlmTooLarge):
                 raise

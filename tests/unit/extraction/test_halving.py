@@ -1,5 +1,7 @@
 """A passage on which the LLM fails harms only itself."""
 
+import asyncio
+import math
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any
@@ -8,8 +10,11 @@ import pytest
 
 from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.llm.limiter import Permit
+from parley.llm.queued import RequestQueue
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
+from parley.settings import ModelSettings
 from tests.fakes.extraction import CarefulExtraction, claim
 
 NOW = datetime(2026, 5, 1, tzinfo=UTC)
@@ -86,3 +91,24 @@ async def test_nothing_is_halved_if_every_request_fails(error: LlmError, calls: 
     with pytest.raises(type(error)):
         await read(model, write_diary({}))
     assert model.calls == calls
+
+
+async def test_batches_that_hang_one_after_another_are_no_outage() -> None:
+    queue = RequestQueue(["local"], ModelSettings(concurrency=1, timeout_s=0.001), None, pause_scale=0)
+
+    class Hanging(Filter):
+        async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+            async def send(permit: Permit) -> str:
+                if BAD in messages[-1].content:
+                    self.calls += 1
+                    async with queue.limiter.limit_time(permit):
+                        await asyncio.Event().wait()
+                return '{"statements": []}'
+
+            return await queue.call(send, 1, math.inf)
+
+    model = Hanging(TIMEOUT)
+    results = await asyncio.gather(*(read(model, write(BAD)) for _ in range(8)))
+    await queue.limiter.close()
+    assert results == [[(BAD, True)]] * 8
+    assert model.calls == 16
