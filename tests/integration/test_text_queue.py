@@ -411,7 +411,7 @@ async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, mo
     await ana.step()
     await ana.step()
     assert await ana.list_subjects() == ["bebop"]
-    assert not await ana.twin.memory.has_held_entries()
+    assert not await ana.twin.memory.count_held_entries()
     assert await ana.queue.has_waiting()
 
 
