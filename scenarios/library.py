@@ -202,7 +202,10 @@ class Twin:
         unread = self.unread
         answer = run_blocking(self.core.chat(message))
         if answer.kind == "unanswered":
-            raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
+            advice = "See `twin.unread`, and try other words."
+            if self.unread == unread:
+                advice = "Test it with: parley doctor"
+            raise LlmError(f"The LLM gave no usable answer. {advice}")
 
         if self.unread != unread and self.profile.has_unread:
             self._warn_of_unread()

@@ -14,6 +14,7 @@ from parley.cost import Cost
 from parley.llm.cached import CachedModel
 from parley.llm.metered import Ledger
 from parley.llm.model import ProviderModel
+from parley.llm.set_aside import SiftingModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.concurrency import bind_variable
@@ -45,7 +46,7 @@ def load_models(settings: Settings) -> tuple[Embedder, ChatModel | None]:
     if settings.llm is None:
         return embedder, None
 
-    provider = ProviderModel.from_settings(settings)
+    provider = SiftingModel(ProviderModel.from_settings(settings), VolatileSetAside())
     ledger = cast(Ledger, _RoomLedger())
     return embedder, CachedModel(provider, ledger, settings.llm.name)
 
@@ -55,6 +56,25 @@ def cache_responses(room_id: str) -> Generator[None]:
     """Reuse the LLM's responses within the block, as a server does within a room. The next room asks afresh."""
     with bind_scope(twin=room_id), bind_variable(_RESPONSES, {}):  # Only a request with an owner is cached.
         yield
+
+
+class VolatileSetAside:
+    """A `SetAsideStore` for all twins of this process."""
+
+    def __init__(self) -> None:
+        self._sentences: set[str] = set()
+
+    async def list_sentences(self) -> list[str]:
+        """Return the sentences, longest first."""
+        return sorted(self._sentences, key=len, reverse=True)
+
+    async def add(self, sentence: str, age_s: float) -> None:
+        """Set a sentence aside."""
+        self._sentences.add(sentence)
+
+    async def remove(self, sentence: str) -> None:
+        """Let a sentence into prompts again."""
+        self._sentences.discard(sentence)
 
 
 class _RoomLedger:

@@ -3,6 +3,7 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime
 from typing import Any, Self, cast
 
@@ -28,6 +29,7 @@ from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
 from parley.chat import Answer
 from parley.clock import next_timestamp
+from parley.errors import LlmError
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import PreferenceStated
@@ -294,6 +296,9 @@ class VolatileTwin:
         message = await self.build_message(text, "chat", self.tick())
         await self.journal.append([message], new_transaction())
         answer = await self.twin.reply("chat", message.event.message_id)
+        if waiting := list(self.twin.memory.fold.state.unextracted):  # A server's queue would read them.
+            with suppress(LlmError):  # The answer has said that they wait.
+                await self.twin.memory.read_messages(waiting)
         await self.twin.memory.observe([])
 
         recorded = await self.twin.memory.recorder.report(str(message.id))

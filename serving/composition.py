@@ -33,6 +33,7 @@ from memory.journal.registry import Registry
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
+from memory.set_aside import SetAsideSentences
 from negotiation.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
@@ -79,6 +80,7 @@ class Adapters:
     outbox: Outbox
     streams: RedisStreams
     ledger: ModelLedger
+    set_aside: SetAsideSentences
     local_stores: LocalStores | None = None
 
     @cached_property
@@ -146,6 +148,7 @@ async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Ada
         names=EntityProgress(postgres),
         outbox=Outbox(postgres),
         streams=RedisStreams(redis_source(settings)),
+        set_aside=SetAsideSentences(postgres),
         ledger=ModelLedger(postgres, clock, settings.model),
     )
 

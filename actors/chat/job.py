@@ -23,6 +23,7 @@ from parley.chat import Receipt
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError
 from parley.llm.job import Job
+from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
 from parley.records import Evidence
@@ -52,7 +53,8 @@ class _LlmAnswerer:
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Stream the LLM's answer. If it fails, the receipts say so, and have offline search results."""
         try:
-            return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
+            with require_texts([request.message]):
+                return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = describe_failure(error)

@@ -29,8 +29,9 @@ from actors.matching.prompts import (
 )
 from actors.matching.tables import screen_option
 from parley.attributes import LimitCheck, LimitStatus
-from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.errors import LlmSetAside, LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.set_aside import require_texts
 from parley.options import NO_OPINION
 from parley.ports import ChatModel
 from parley.profile.assessment import Assessment, build_check, build_passage_check
@@ -128,15 +129,43 @@ async def _judge_batches(
 async def _judge_or_split(
     model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float = 1
 ) -> MatchResult:
-    """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence."""
+    """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence.
+
+    An option or a limit with words that are set aside costs only the judgements that need it.
+    """
     try:
-        return await _judge(model, request, batch, share)
+        with require_texts(_list_required(request, batch)):
+            return await _judge(model, request, batch, share)
+    except LlmSetAside:
+        if request.check:
+            raise
+        if len(batch) > 1:
+            return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
+        return MatchResult(assessments=(_assess_unseen(batch[0]),))
     except LlmTooLarge:
         if len(batch) > 1:
             return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
         if share > _MIN_EVIDENCE_SHARE:
             return await _judge_or_split(model, request, batch, share / 2)
         raise
+
+
+def _assess_unseen(screened: _Screened) -> Assessment:
+    """Assess an option that cannot be put to the LLM. What the tables find vetoes, and any other limit is unknown."""
+    checks = list(screened.typed.checks)
+    for entry, table in zip(screened.limits, screened.screening.checks, strict=True):
+        checks.append(table if table.status == "violated" else build_check(entry, screened.option.candidate, "unknown"))
+    return screened.typed.replace(checks=checks)
+
+
+def _list_required(request: MatchRequest, batch: Sequence[_Screened]) -> list[str]:
+    """Return what the LLM must not approve unseen: the question, options, limits and the mediator's lines."""
+    texts = [request.question, *request.check.lines] if request.check else [request.question]
+    for screened in batch:
+        candidate = screened.option.candidate
+        texts += (candidate.label, candidate.text, *candidate.facts)
+        texts += (limit.value.describe(request.profile.timezone) for limit in screened.limits)
+    return texts
 
 
 async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:

@@ -11,6 +11,7 @@ from parley.rooms.outcomes import Question
 
 CONFIRM = "that is all"
 DISMISS = "dismiss"
+TRY_AGAIN = "try again"
 
 _RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
 _CAUSES: dict[UnreadCause, str] = {
@@ -49,7 +50,7 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
         kind="limits",
         title="Your limits",
         text="\n".join(lines),
-        answers=(CONFIRM,),
+        answers=(CONFIRM, TRY_AGAIN) if failed else (CONFIRM,),
         evidence=(*cite_entries(limits), *map(cite_unread, failed)),
     )
 

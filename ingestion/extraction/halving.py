@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ingestion.extraction.grounding import GroundedBatch, Segment
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.llm.provider_errors import is_unanswered
 from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.system.concurrency import bind_variable
 from parley.text.sentences import split_blocks, split_sentences
@@ -19,7 +20,6 @@ log = logging.getLogger(__name__)
 
 CONTEXT_CHARS = 500
 _MIN_SPLIT_CHARS = 400
-_STATUSES_OF_ONE_REQUEST = (408, 500, 504, 524)  # A gateway has timed out, or a local server has tripped.
 
 
 class Surroundings(NamedTuple):
@@ -113,11 +113,10 @@ class BatchReader:
 
     async def _rule_out_other_causes(self, error: LlmError) -> None:
         """Raise `LlmError` unless the text of a request may be blamed for this error."""
-        is_unanswered = error.context.get("is_timeout") or error.context.get("status") in _STATUSES_OF_ONE_REQUEST
-        if not self._may_set_aside or (isinstance(error, LlmUnavailable) and not is_unanswered):
+        if not self._may_set_aside or (isinstance(error, LlmUnavailable) and not is_unanswered(error)):
             raise error
 
-        if is_unanswered or not self._has_probed:  # An outage can begin at any time.
+        if is_unanswered(error) or not self._has_probed:  # An outage can begin at any time.
             await self._probe()
             self._has_probed = True
 

@@ -22,6 +22,7 @@ from ingestion.extraction.prompts import (
 from parley.errors import LlmUnusable
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.cached import CachedModel
+from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
@@ -123,7 +124,8 @@ async def _request(
         return batch
 
     try:
-        return await ask_and_read(model, messages, ExtractionResponse, ground)
+        with require_texts(segment.text for segment in segments):
+            return await ask_and_read(model, messages, ExtractionResponse, ground)
     except LlmUnusable:
         if readings and readings[-1].statements:
             return readings[-1]

@@ -8,6 +8,7 @@ from negotiation.parsing.ability import check_ability
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
+from negotiation.parsing.refusals import require_question
 from negotiation.parsing.verification import restore_written_values
 from parley.errors import LlmError
 from parley.llm.job import Job
@@ -29,7 +30,8 @@ class _LlmParser(QuestionParser):
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
         """Parse with the model. On LlmError, parse offline if the issues are given, and otherwise raise it."""
         try:
-            return await PARSE.run(self.model, request)
+            with require_question(request):
+                return await PARSE.run(self.model, request)
         except LlmError:
             if not request.issues:
                 raise

@@ -8,6 +8,7 @@ from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
+from negotiation.parsing.refusals import require_question
 from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.revision import PlanReading, identify_items
@@ -54,7 +55,8 @@ async def parse_plan(
     dates = _make_dates(given, request.timezone)
     reading = PlanReading()
     if model and request.question:
-        reading = await READ_PLAN.run(model, request, earlier or Plan(), restore_candidate)
+        with require_question(request):
+            reading = await READ_PLAN.run(model, request, earlier or Plan(), restore_candidate)
     typed = await _type_items(given.items, request, model, earlier or Plan())
     items = identify_items([*reading.items, *typed], earlier or Plan())
     if len(items) > MAX_PLAN_ITEMS:

@@ -29,10 +29,10 @@ def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
 def _mask_content(content: str) -> str:
     """Mask each text of a message on its own, so that its JSON and tags stay whole, and no label reaches the next."""
     parts = _STRUCTURE.split(content)
-    return "".join(_JSON_STRING.sub(_mask_string, part) if _is_json(part) else mask_text(part) for part in parts)
+    return "".join(_JSON_STRING.sub(_mask_string, part) if is_json(part) else mask_text(part) for part in parts)
 
 
-def _is_json(text: str) -> bool:
+def is_json(text: str) -> bool:
     """Return whether a text is a JSON object or array."""
     if not text.startswith(("{", "[")):
         return False

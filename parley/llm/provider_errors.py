@@ -18,6 +18,7 @@ PROMPT_CUT = (
 NO_CREDIT = "The LLM's account has no credit or quota left."
 
 _LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})
+_STATUSES_OF_ONE_REQUEST = (408, 500, 504, 524)  # A gateway has timed out, or a local server has tripped.
 _ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
 # Pydantic AI recognises only the large providers' wording, and does not serve the embedder.
 _OVERSIZE = re.compile(
@@ -38,6 +39,11 @@ _OVERSIZE = re.compile(
 
 class LlmThrottled(LlmError):
     """The provider's rate limit is reached. The same request will succeed later."""
+
+
+def is_unanswered(error: LlmError) -> bool:
+    """Return whether a request got no answer, in a way that its text can cause as well as an outage."""
+    return bool(error.context.get("is_timeout")) or error.context.get("status") in _STATUSES_OF_ONE_REQUEST
 
 
 def read_error_text(cause: BaseException | None) -> str:

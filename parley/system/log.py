@@ -29,7 +29,7 @@ LOG_FILE = "parley.log"
 
 _OWN_PACKAGES = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
 
-_SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room")}
+_SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room", "project")}
 _RESERVED_KEYS = frozenset(
     [*vars(logging.makeLogRecord({})), "message", "asctime", "taskName", "at", "level", "logger", *_SCOPES]
 )
@@ -37,11 +37,12 @@ _MAX_ERROR_LENGTH = 300
 
 
 class LogScope(NamedTuple):
-    """The transaction, twin and room that the current task works for."""
+    """The transaction, twin, room and project that the current task works for."""
 
     transaction: str | None
     twin: str | None
     room: str | None
+    project: str | None
 
 
 def current_scope() -> LogScope:
@@ -50,12 +51,14 @@ def current_scope() -> LogScope:
 
 
 @contextmanager
-def bind_scope(transaction: str | None = None, twin: str | None = None, room: str | None = None) -> Generator[None]:
+def bind_scope(
+    transaction: str | None = None, twin: str | None = None, room: str | None = None, project: str | None = None
+) -> Generator[None]:
     """Attach IDs to the log lines and LLM usage inside the block, including those of tasks it starts.
 
     An argument that is None keeps the value of the enclosing block.
     """
-    values = {"transaction": transaction, "twin": twin, "room": room}
+    values = {"transaction": transaction, "twin": twin, "room": room, "project": project}
     tokens = {name: _SCOPES[name].set(value) for name, value in values.items() if value is not None}
     try:
         yield

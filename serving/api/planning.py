@@ -24,6 +24,7 @@ from parley.issues.request import ItemRequest, PlanRequest
 from parley.rooms.config import CONCURRENT_TWINS, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.public import PlanReview
 from parley.schedule import Period, Timestamp
+from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default, quote_text
 from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
@@ -165,7 +166,8 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     log = await services.adapters.decisions.open(id)
     decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
     views = ComparisonRequest(topic, description, members, decisions)
-    compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
+    with bind_scope(project=id):
+        compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
 
     notes = await list_context(services, access, id)
     facts = BriefFacts(

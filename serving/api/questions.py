@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from textwrap import shorten
 from typing import get_args
 
-from actors.profile.unread_questions import CONFIRM, DISMISS
+from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE
 from parley.errors import RequestError, VoteError
@@ -26,6 +26,7 @@ from serving.api.participants import add_participant, name_waiting, remove_parti
 from serving.api.profile_view import load_evidence
 from serving.api.releases import answer_release, ask_about_releases
 from serving.api.schema import Offset, PageSize, Uid
+from serving.api.set_aside import ask_about_set_aside, try_again
 from serving.api.submissions.changes import CloseIn, close_room, reopen_room
 from serving.api.submissions.recording import SubmissionOut
 from serving.api.submissions.stale_limits import STALE_NOTICE, find_stale_limits
@@ -61,7 +62,7 @@ async def list_questions(
         if uid in listed.summary.unconfirmed:
             of_twin = await services.twin(uid).call(ProfileEditor.list_questions)
             questions += [question for question in of_twin if question.kind != "changes"]
-        return questions
+        return questions + await ask_about_set_aside(uid, services, room)
 
     now = services.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
@@ -71,6 +72,7 @@ async def list_questions(
     if offset:
         return questions
     questions += await ask_about_releases(uid, services)
+    questions += await ask_about_set_aside(uid, services)
     questions += [question async for question in _ask_about_uploads(uid, services)]
     return questions + await services.twin(uid).call(ProfileEditor.list_questions)
 
@@ -85,6 +87,11 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
     """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
+        case ["twin", "aside" | "limits", *_] if body.answer == TRY_AGAIN:
+            await try_again(uid, services)
+        case ["twin", "aside", number] if number.isdecimal():
+            _require_answer(body, (TRY_AGAIN, DISMISS))
+            await services.adapters.set_aside.dismiss(uid, int(number))
         case ["twin", "limits", version] if version.isdecimal():
             _require_answer(body, (CONFIRM,))
             await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))

@@ -22,6 +22,7 @@ from parley.identity import room_address
 from parley.issues.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
+from parley.system.log import bind_scope
 from serving.project_context import DecisionQuery, add_unnamed
 from serving.room_index import read_stream
 from serving.services import Services
@@ -37,13 +38,15 @@ async def configure_room(room: str, request: RoomRequest, services: Services) ->
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
     sources = await _load_sources(request, environment, services)
-    parsed = await services.parser.parse(parse_request.replace(context=fit_prompt(sources)))
+    with bind_scope(project=request.project):
+        parsed = await services.parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, services)
 
     config = build_room_config(request, environment, parsed)
     if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
-        read = await ContextReader(services.adapters.model).read(config.proposal, sources)
+        with bind_scope(project=request.project):
+            read = await ContextReader(services.adapters.model).read(config.proposal, sources)
     else:
         read = build_context(config.proposal, sources, parsed.context)
     return config.replace(proposal=config.proposal.with_context(read))

@@ -14,6 +14,7 @@ _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "g
 _FIXED: dict[str | None, object] = {
     "ContextOutput": {"context": []},
     "WrittenValues": {"values": []},
+    "ComparedViews": {"points": [], "unrelated": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},
 }
 

@@ -23,6 +23,7 @@ from parley.errors import LlmError
 from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
+from tests.fakes.filtering import GREETING, REFUSED, FilteringEndpoint
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"
@@ -118,6 +119,22 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedE
     public = llm.join_prompts("Speech", "MediatorText")
     assert "We share a flat." in public
     assert "boiler" not in public
+
+
+def test_a_refused_sentence_harms_only_itself(monkeypatch: pytest.MonkeyPatch) -> None:
+    with FilteringEndpoint() as llm:
+        for name, value in (llm.environment | {"PARLEY_ENV_FILE": ""}).items():
+            monkeypatch.setenv(name, value)
+        with pytest.warns(UserWarning, match="unread"):
+            ana = Twin("Ana", f"I never want any fuss. {REFUSED}")
+        with pytest.raises(LlmError, match="other words"):
+            ana.ask("How do I talk about the assault?")
+        assert ana.unread == [REFUSED, "How do I talk about the assault?"]
+
+        llm.prompts.clear()
+        assert ana.ask("Hello").text == GREETING
+        assert decide("How do we celebrate?", [ana]).winner == "The middle way"
+        assert not llm.has_seen("assault")
 
 
 def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: ScriptedEndpoint) -> None:

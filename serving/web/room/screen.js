@@ -147,7 +147,7 @@ function createPrivateParts(unfoldBallot) {
   const draw = (state, asked) => {
     /** @param {Api.Question} question */
     const render = (question) => renderQuestion(question, announceChange, state);
-    const others = asked.filter(({ kind }) => ["unknown", "limits", "unread"].includes(kind));
+    const others = asked.filter(({ kind }) => ["unknown", "limits", "unread", "aside"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
