@@ -32,7 +32,7 @@ export function renderControls({ upload_id: id, reading, since, estimate }, relo
   if (!estimate) return null;
 
   const texts = pluralise(estimate.periods[0].texts, "message or passage", "messages and passages");
-  const lead = h("p", `Not read yet: ${texts}. Your twin can search this text, but has learned nothing from it.`);
+  const lead = h("p", `Not read yet: ${texts}. Your twin can search all text, but learns only from what it reads.`);
   const choice = form(
     start,
     renderPeriods(estimate, since),
