@@ -296,7 +296,16 @@ WITH heir AS (
     JOIN upload_file copy ON copy.sha256 = f.sha256 AND copy.upload <> ALL(%(uploads)s) AND copy.state <> 'failed'
     JOIN upload other ON other.id = copy.upload AND other.person = u.person
     WHERE u.id = ANY(%(uploads)s) AND (u.project, f.own) IS NOT DISTINCT FROM (other.project, copy.own)
-    ORDER BY f.sha256, f.transaction_id, copy.number)
+    ORDER BY f.sha256, f.transaction_id, copy.number
+), queued AS (
+    UPDATE text_queue q SET transaction_id = heir.transaction_id FROM heir
+    WHERE q.person = %(person)s AND q.sha256 = heir.sha256 AND q.transaction_id = heir.erased
+    RETURNING q.transaction_id, q.chars
+), counted AS (
+    UPDATE upload u SET queued_chars = queued_chars + total.chars
+    FROM (SELECT transaction_id, sum(chars) AS chars FROM queued GROUP BY transaction_id) total
+    WHERE u.person = %(person)s AND u.transaction_id = total.transaction_id
+)
 UPDATE event e SET transaction_id = heir.transaction_id FROM heir, referring_to('file/' || heir.sha256) AS own
 WHERE e.id = own.id AND own.transaction_id = heir.erased
 RETURNING heir.sha256;
