@@ -34,15 +34,23 @@ class MentionTagger:
 
     Args:
         skips_queued: Leave out the person's own queued texts, whose names the LLM lists as it reads them.
+        extract_locally: Takes the place of `extract` for files with paused or skipped text, which must cost nothing.
     """
 
     def __init__(
-        self, journal: PostgresJournal, names: EntityProgress, extract: ExtractEntities, *, skips_queued: bool = False
+        self,
+        journal: PostgresJournal,
+        names: EntityProgress,
+        extract: ExtractEntities,
+        *,
+        skips_queued: bool = False,
+        extract_locally: ExtractEntities | None = None,
     ) -> None:
         self._journal = journal
         self._names = names
         self._extract = extract
         self._skips_queued = skips_queued
+        self._extract_locally = extract_locally or extract
 
     async def tag_next_batch(self, person: str) -> bool:
         """Journal the named entities of a person's next batch of texts, and advance the position. Safe to retry.
@@ -62,17 +70,19 @@ class MentionTagger:
         texts, last = _take_batch(events)
         if self._skips_queued:
             texts = [text for text in texts if not _was_queued(text.event)]
-        if texts:
-            await self._tag(person, texts)
+
+        halted = await self._names.select_halted(person, {text.event.sha256 for text in texts})
+        for is_halted, batch in groupby(texts, lambda text: text.event.sha256 in halted):
+            await self._tag(person, list(batch), self._extract_locally if is_halted else self._extract)
         return await self._names.advance(person, position, last)
 
-    async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]]) -> None:
+    async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]], extract: ExtractEntities) -> None:
         """Find the named entities of the texts, and journal them.
 
         Several uploads share a request. Each result is journaled as part of its own upload.
         """
         with bind_scope(twin=person, transaction=texts[0].transaction_id):
-            events = await build_mention_events(texts, self._extract)
+            events = await build_mention_events(texts, extract)
         transactions = {_make_key(text): text.transaction_id for text in texts}
         for transaction, batch in groupby(events, lambda new: transactions[new.key]):
             await self._journal.append(list(batch), transaction)

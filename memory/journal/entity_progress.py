@@ -51,6 +51,10 @@ class EntityProgress(PostgresStore):
         """Count the chunks and items that have not been searched for entities."""
         return await self._postgres.fetch_value("names_waiting", person=person) or 0
 
+    async def select_halted(self, person: str, files: set[str]) -> set[str]:
+        """Return those of a person's files, by SHA-256, that have paused or skipped text."""
+        return {sha256 for (sha256,) in await self._postgres.fetch_all("halted_files", person=person, files=[*files])}
+
     async def schedule(self, person: str) -> None:
         """Enqueue a job for the person, even if they have unread files."""
         await self._postgres.enqueue([build_entity_job(person)])

@@ -425,6 +425,10 @@ WHERE id = ANY(ARRAY(SELECT DISTINCT upload FROM upload_file JOIN files USING (s
   AND NOT EXISTS (SELECT sha256 FROM upload_file WHERE upload = u.id EXCEPT SELECT sha256 FROM files)
 RETURNING person;
 
+-- name: halted_files
+SELECT file FROM unnest(%(files)s::text[]) AS file, LATERAL (
+    SELECT FROM text_queue WHERE person = %(person)s AND state IN ('paused', 'skipped') AND sha256 = file LIMIT 1) found;
+
 -- name: lock_upload_to_start
 SELECT person FROM upload u
 WHERE id = %(upload)s

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from importlib import import_module
@@ -11,7 +12,7 @@ from typing import Any
 from actors.directory import Directory
 from actors.profile_editor import ProfileEditor
 from actors.runtime import ActorUnavailable
-from ingestion.entities import EntityExtractor, select_backends
+from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
 from ingestion.live_calendars import LiveCalendars
@@ -178,7 +179,8 @@ class Dispatcher:
         else:
             llm = adapters.llm
             extractor = EntityExtractor(select_backends(llm.settings, llm.traffic, llm.meter))
-            tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract)
+            with_spacy = partial(self._pool.run, _extract_with_spacy, can_wait=True)
+            tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, extract_locally=with_spacy)
             try:
                 await tagger.tag_next_batch(person)
             finally:
@@ -227,6 +229,11 @@ async def _tag_mentions(adapters: Adapters, person: str, has_llm: bool) -> bool:
     extractor = EntityExtractor([SpacyExtractor()])
     tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, skips_queued=has_llm)
     return await tagger.tag_next_batch(person)
+
+
+async def _extract_with_spacy(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
+    """Return each text's named entities. It takes `adapters` only to be a `WorkerStep`."""
+    return await EntityExtractor([SpacyExtractor()]).extract(texts)
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice) -> JobOutcome:

@@ -6,11 +6,14 @@ from dataclasses import dataclass
 from datetime import date
 from io import BytesIO
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 import pytest_asyncio
 
 from actors.profile.memories import build_memories
+from ingestion.entities import EntityExtraction
+from ingestion.events.mentions import MentionTagger
 from ingestion.pipeline import IngestionPipeline
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.documents import DocumentStore
@@ -424,7 +427,21 @@ async def test_an_import_stays_large_when_its_copy_takes_over(owner: Uploader, m
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 300)
     first = await owner.upload(HISTORY, ScriptedExtraction(), reading=PAUSED)
     await owner.upload(HISTORY, ScriptedExtraction())
-    await make_eraser(owner.harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", of=first.upload))
+    await make_eraser(owner.harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=first.upload))
 
     [text] = await owner.queue.list_file_texts(1)
     assert text.is_of_large_import
+
+
+async def test_no_provider_is_asked_for_the_names_in_a_paused_import(owner: Uploader) -> None:
+    adapters = owner.harness.adapters
+    await owner.upload(["I met Rosa in Lisbon."], ScriptedExtraction(), reading=PAUSED)
+    await import_notes(owner, ScriptedExtraction(), "I met Ivo in Porto.")
+    nothing = [EntityExtraction(mentions=(), extractor="none")]
+    provider = AsyncMock(return_value=nothing)
+    local = AsyncMock(return_value=nothing)
+
+    await MentionTagger(adapters.journal, adapters.names, provider, extract_locally=local).tag_next_batch(owner.uid)
+
+    provider.assert_awaited_once_with(["I met Ivo in Porto."])
+    local.assert_awaited_once_with(["I met Rosa in Lisbon."])
