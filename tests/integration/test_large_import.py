@@ -426,8 +426,9 @@ async def test_an_export_keeps_a_pause_and_its_period(owner: Uploader) -> None:
 async def test_an_import_stays_large_when_its_copy_takes_over(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 300)
     first = await owner.upload(HISTORY, ScriptedExtraction(), reading=PAUSED)
-    await owner.upload(HISTORY, ScriptedExtraction())
+    copy = await owner.upload(HISTORY, ScriptedExtraction())
     await make_eraser(owner.harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=first.upload))
+    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters, has_llm=True)).import_file(copy)
 
     [text] = await owner.queue.list_file_texts(1)
     assert text.is_of_large_import
