@@ -17,7 +17,7 @@ from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases,
 from parley.posts import FoundText, TextQuery
 from parley.profile.extraction import PreferenceExtractor
 from parley.profile.matching import OptionMatcher
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
 
@@ -29,8 +29,8 @@ async def _is_never_importing(person: str) -> bool:
     return False
 
 
-async def _find_no_imports(person: str) -> Reading:
-    return Reading()
+async def _find_no_imports(person: str) -> ReadingStatus:
+    return ReadingStatus()
 
 
 async def _schedule_nothing(person: str) -> None:
@@ -126,7 +126,7 @@ class TwinDependencies:
     releases_all: bool = False  # whether files are released without being asked for
     find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
-    check_imports: Callable[[str], Awaitable[Reading]] = _find_no_imports
+    check_imports: Callable[[str], Awaitable[ReadingStatus]] = _find_no_imports
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
     schedule_consolidation: Callable[[str], Awaitable[None]] = _schedule_nothing  # `TwinMemory.consolidate_next`
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`

@@ -35,7 +35,7 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.options import Candidate, Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
 from parley.rooms.question import RoomQuestion
@@ -462,7 +462,7 @@ class Twin:
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
 
-def _add_reading(ballot: Ballot, reading: Reading, proposal: RoomQuestion) -> Ballot:
+def _add_reading(ballot: Ballot, reading: ReadingStatus, proposal: RoomQuestion) -> Ballot:
     """Return a ballot that also tells of the text in its twin's queue. Its ratings and vetoes stay as they are."""
     return ballot.replace(
         importing=reading.is_running,

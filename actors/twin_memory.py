@@ -35,7 +35,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
 from parley.profile.scope import Scope
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
@@ -253,7 +253,7 @@ class TwinMemory:
         since = told.checked_version if withheld <= told.withheld else 0
         return [id for id, source in told.sources[project].items() if source.post and source.version > since]
 
-    async def check_reading(self) -> Reading:
+    async def check_reading(self) -> ReadingStatus:
         """Return what the twin is still reading, and all sources of unread text that no confirmation of limits covers.
 
         Call it before using the profile, or an import that ends meanwhile is missed. It never waits for an LLM.

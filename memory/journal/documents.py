@@ -38,7 +38,7 @@ from parley.identity import PersonId, derive_id
 from parley.ports import Clock
 from parley.profile.extraction import Caution
 from parley.profile.sources import identify_source
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 
 type ExtraWrite = Callable[[Connection], Awaitable[object]]
 """A write that joins another operation's transaction."""
@@ -348,7 +348,7 @@ class DocumentStore:
         """Return whether any of the person's files is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
-    async def check_imports(self, person: str) -> Reading:
+    async def check_imports(self, person: str) -> ReadingStatus:
         """Return which of a person's uploads have unread text, confirmed or not, and whether rooms wait for any."""
         rows = await self._postgres.fetch_batched("unfinished_uploads", person=person)
         return summarise_reading([parse_row(UnfinishedUpload, row) for row in rows])

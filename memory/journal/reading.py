@@ -5,7 +5,7 @@ from typing import Literal
 
 from memory.journal.text_queue import LARGE_IMPORT_CHARS
 from parley.profile.sources import identify_source
-from parley.profile.unread import Reading, UnreadSource
+from parley.profile.unread import ReadingStatus, UnreadSource
 from parley.records import Value
 
 
@@ -24,7 +24,7 @@ class UnfinishedUpload(Value):
     state: Literal["waiting", "paused", "skipped", "unattributed", "held"]
 
 
-def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> Reading:
+def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
     """Return how far one person's imports have come.
 
     Rooms wait until a small upload is read and consolidated. Beside a long history they wait only until it is read,
@@ -42,4 +42,4 @@ def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> Reading:
             source = identify_source(upload.transaction_id, upload.connection)
             cause = "waiting" if upload.state == "paused" else upload.state
             unread.append(UnreadSource(id=source, file=upload.file, since=upload.since_version, cause=cause))
-    return Reading(unread=tuple(unread), is_awaited=is_awaited, is_long=is_long)
+    return ReadingStatus(unread=tuple(unread), is_awaited=is_awaited, is_long=is_long)

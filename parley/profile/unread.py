@@ -77,7 +77,7 @@ class UnreadSource(Value):
     cause: UnreadCause = "unclear"
 
 
-class Reading(Value):
+class ReadingStatus(Value):
     """How far a twin has come with its person's text.
 
     Attributes:

@@ -49,7 +49,7 @@ from parley.journal import StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, limit_llm_time
 from parley.ports import Clock
 from parley.profile.agenda import Span
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
@@ -322,7 +322,7 @@ class RecountScheduler:
                 raise
             log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
 
-    async def follow_imports(self, check_reading: Callable[[str], Awaitable[Reading]]) -> None:
+    async def follow_imports(self, check_reading: Callable[[str], Awaitable[ReadingStatus]]) -> None:
         """Recount the open rooms in which a twin was reading text that it no longer reads. Safe to repeat.
 
         Args:
@@ -364,7 +364,7 @@ class RecountScheduler:
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
 
 
-def _has_stopped_reading(ballot: Ballot, reading: Reading) -> bool:
+def _has_stopped_reading(ballot: Ballot, reading: ReadingStatus) -> bool:
     """Return whether a twin no longer reads what it was reading when it cast this ballot."""
     return not (reading.is_awaited if ballot.is_awaited else reading.is_long)
 

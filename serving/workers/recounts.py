@@ -9,7 +9,7 @@ from memory.journal.text_queue import TextQueue
 from memory.notifications.conflicts import ConflictStore
 from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from serving.composition import Adapters
 from serving.projection.recounts import ConflictNotifier, RecountScheduler
 
@@ -63,7 +63,7 @@ class RoomChecks:
         """Recount the open rooms that were counted while text was waiting which has now been read."""
         await self._recounts.follow_imports(self._check_reading)
 
-    async def _check_reading(self, person: str) -> Reading:
+    async def _check_reading(self, person: str) -> ReadingStatus:
         """Return what a person's twin is reading, of their files and their queued messages."""
         imports = await self._adapters.documents.check_imports(person)
         messages = await TextQueue(self._adapters.postgres, person).list_messages()

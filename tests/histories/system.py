@@ -24,7 +24,7 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import make_option
 from parley.profile.calendars import Slot
 from parley.profile.entries import Statement
-from parley.profile.unread import Reading
+from parley.profile.unread import ReadingStatus
 from parley.profile.values import ProfileValue
 from parley.records import Fence
 from parley.rooms.ballots import Ballot, Rating
@@ -133,9 +133,9 @@ async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
     return DraftRecord(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
 
 
-async def _check_imports(person: str) -> Reading:
+async def _check_imports(person: str) -> ReadingStatus:
     """Have every other twin read a long history whose person has confirmed their limits. That must change no rule."""
-    return Reading(is_long=person in PEOPLE[::2])
+    return ReadingStatus(is_long=person in PEOPLE[::2])
 
 
 class System:

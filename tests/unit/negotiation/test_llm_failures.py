@@ -24,7 +24,7 @@ from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import select
 from parley.llm.cause import get_llm_time, limit_llm_time
 from parley.ports import ChatMessage
-from parley.profile.unread import Reading, UnreadSource
+from parley.profile.unread import ReadingStatus, UnreadSource
 from parley.rooms.config import RoomConfig
 from parley.rooms.recommendations import RecommendationRequest
 from parley.rooms.results import Result
@@ -177,7 +177,9 @@ async def test_the_organiser_does_not_wait_for_a_call(
 
 async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
-        reading = Reading(unread=[UnreadSource(id="upload", file="a.md", since=1, cause="waiting")], is_awaited=True)
+        reading = ReadingStatus(
+            unread=[UnreadSource(id="upload", file="a.md", since=1, cause="waiting")], is_awaited=True
+        )
         patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
