@@ -104,14 +104,20 @@ class ProfileEditor:
             events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
             await self._memory.commit(events, transaction)
 
-    async def list_questions(self) -> list[Question]:
-        """List what the twin asks its person about unread text and, once no import is running, about links."""
+    async def list_questions(self, closings: Sequence[datetime] = ()) -> list[Question]:
+        """List what the twin asks its person about unread text and, once no import is running, about links.
+
+        Args:
+            closings: When the rooms closed whose results are provisional because of the person's unread text.
+        """
         profile = await self._memory.profile()
         reading = await self._memory.check_reading()
         about_links = ask_about_links(profile)
         if about_links and await self._dependencies.is_importing(self._uid):
             about_links = []
-        return [*ask_about_unread(profile, reading.unread), *about_links]
+
+        holds_up_decision = not all(map(self._fold.state.unread.is_answered_since, closings))
+        return [*ask_about_unread(profile, reading.unread, holds_up_decision=holds_up_decision), *about_links]
 
     async def answer_changes(self, question: str, answer: str) -> None:
         """Settle all links that wait. Raises RequestError (409, 422): see `read_answer`."""
@@ -144,8 +150,6 @@ class ProfileEditor:
             await self._memory.refresh()
             reading = await self._memory.check_reading()
             asked = {source.id for source in reading.unread if up_to is None or source.since <= up_to}
-            if not asked:
-                return
 
             transaction = new_transaction()
             event = LimitsConfirmed(sources=sorted(asked))

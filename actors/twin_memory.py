@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from datetime import datetime
 from functools import partial
 
 from actors.chat.retraction import load_restored
@@ -35,7 +36,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
 from parley.profile.scope import Scope
-from parley.profile.unread import ReadingStatus
+from parley.profile.unread import ReadingStatus, UnreadCause
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
@@ -74,6 +75,7 @@ class TwinMemory:
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
         self._is_over_budget = False  # whether that is why a message was last left to the queue
+        self._stalled_messages: set[str] = set()  # the IDs of those that were left to it
 
         self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
         self._projected_to = 0  # the last journal version in Mem0 and the graph
@@ -261,8 +263,11 @@ class TwinMemory:
         imports = await self._dependencies.check_imports(self.principal.uid)
         await self.catch_up()
 
-        versions = [self.fold.state.unextracted[id] for id in self._list_waiting_messages()]
-        queued = self.fold.state.unread.select_queued(imports.unread, versions)
+        messages: dict[int, UnreadCause] = {}
+        for id in self._list_waiting_messages():
+            messages[self.fold.state.unextracted[id]] = "waiting" if id in self._stalled_messages else "awaited"
+
+        queued = self.fold.state.unread.select_queued(imports.unread, messages)
         unread = sorted([*self.fold.profile.unread_sources, *queued], key=lambda source: source.since)
         awaits_message = bool(self.fold.state.unextracted) and not self._is_over_budget
         return imports.replace(unread=unread, is_awaited=imports.is_awaited or awaits_message)
@@ -275,6 +280,10 @@ class TwinMemory:
     async def has_unread_text(self) -> bool:
         """Return whether the person has yet to answer a question about unread text."""
         return bool((await self.check_reading()).unread) or self.fold.profile.has_unread
+
+    async def has_ended_doubt(self, since: datetime) -> bool:
+        """Return whether the person has answered for unread text `since` then, and none is left."""
+        return not await self.has_unread_text() and self.fold.state.unread.is_answered_since(since)
 
     async def adds_limit(self, ids: Collection[str]) -> bool:
         """Return whether one of the statements with these IDs was the first to state a hard limit that holds now."""
@@ -341,6 +350,7 @@ class TwinMemory:
             if is_outage(error) and not isinstance(error, LlmError):
                 raise
             self._is_over_budget = isinstance(error, LlmOverBudget)
+            self._stalled_messages.update(event_ids)
             log.warning("a message is left to the queue", extra={"error": type(error).__name__})
             await self._dependencies.queue_messages(self.principal.uid, event_ids)
 

@@ -145,6 +145,12 @@ async def query_rooms(journal: PostgresJournal, query: RoomQuery, **parameters: 
     return await load_listed_rooms(journal, await journal.find_rooms(query, **parameters))
 
 
+async def list_unconfirmed_closings(journal: PostgresJournal, person: str, now: datetime) -> list[datetime]:
+    """List when those decisions ahead were made that are provisional because the person had unread text."""
+    rooms = await query_rooms(journal, "unconfirmed_rooms", person=person, now=now)
+    return [room.evidence_at for room in rooms if room.summary.provisional]
+
+
 async def read_config(journal: Journal, stream: str) -> RoomConfig | None:
     """Return the configuration with which a room opened, or None if it is deleted or invalid."""
     with suppress(InvalidEventError):

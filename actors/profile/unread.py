@@ -4,14 +4,15 @@ The journal tells what was not understood and what has failed. The text queue te
 Only the fact is stored, once for a file and once for all messages, so a long history costs no more than a note.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Mapping
+from datetime import datetime
 from typing import NamedTuple
 
 from pydantic import BaseModel, Field
 
 from actors.profile.sources import SourceState
 from parley.events.imports import DocumentImported
-from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated
+from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated, UnreadDismissed
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
@@ -35,11 +36,13 @@ class UnreadState(BaseModel):
         offline: What was read without an LLM: each file that was not wholly understood, and the first such message.
         failed: The `Unread` statements. Each counts until it is retracted, as when the LLM reads its text after all.
         confirmed: By source ID, the journal version at which the person last confirmed their limits for it.
+        answered_at: When they last answered a question about unread text.
     """
 
     offline: dict[str, _UnreadText] = Field(default_factory=dict)
     failed: dict[str, _UnreadText] = Field(default_factory=dict)
     confirmed: dict[str, int] = Field(default_factory=dict)
+    answered_at: datetime | None = None
 
     @property
     def covers_messages(self) -> bool:
@@ -62,6 +65,13 @@ class UnreadState(BaseModel):
                 self.failed[event_id] = _UnreadText(stored.version)
             case LimitsConfirmed():
                 self.confirmed |= dict.fromkeys(event.sources, stored.version)
+                self.answered_at = stored.occurred_at
+            case UnreadDismissed():
+                self.answered_at = stored.occurred_at
+
+    def is_answered_since(self, at: datetime) -> bool:
+        """Return whether the person has answered a question about unread text at this time or later."""
+        return self.answered_at is not None and self.answered_at >= at
 
     def select_unconfirmed(self, sources: SourceState, statements: Container[str]) -> dict[str, UnreadSource]:
         """Return the source of each unread text that no confirmation covers, by the text's journal ID, oldest first.
@@ -97,12 +107,12 @@ class UnreadState(BaseModel):
         version = self.confirmed.get(text.source)
         return version is not None and (text.is_uploaded or text.version <= version)
 
-    def select_queued(self, imports: Iterable[UnreadSource], messages: Iterable[int]) -> list[UnreadSource]:
+    def select_queued(self, imports: Iterable[UnreadSource], messages: Mapping[int, UnreadCause]) -> list[UnreadSource]:
         """Return the sources of the unread `imports` and waiting `messages` that no confirmation covers.
 
         Messages are given by their journal versions.
         """
-        told = [UnreadSource(id=TOLD, file=None, since=version, cause="waiting") for version in messages]
+        told = [UnreadSource(id=TOLD, file=None, since=version, cause=cause) for version, cause in messages.items()]
         return [source for source in (*imports, *told) if source.since > self.confirmed.get(source.id, 0)]
 
 

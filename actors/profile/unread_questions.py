@@ -14,7 +14,9 @@ DISMISS = "dismiss"
 TRY_AGAIN = "try again"
 
 _RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
+_WAS_UNREAD = "A room closed before your twin had read all your text."
 _CAUSES: dict[UnreadCause, str] = {
+    "awaited": "Your twin is still reading {}.",
     "waiting": "Your twin has not yet read everything in {}.",
     "skipped": "Your twin has skipped text in {}, as you chose.",
     "unattributed": "Your twin does not know which words are yours in {}.",
@@ -24,9 +26,16 @@ _CAUSES: dict[UnreadCause, str] = {
 _MAX_NAMED = 3  # passages in one question
 
 
-def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource]) -> list[Question]:
-    """List the one question about the `sources` with unread text, and one for each limit that a file states again."""
-    questions = [_ask_to_confirm_limits(profile, sources)] if sources else []
+def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
+    """List the one question about the `sources` with unread text, and one for each limit that a file states again.
+
+    Text that will be read in a moment brings no question by itself.
+
+    Args:
+        holds_up_decision: A closed room is provisional until the person answers, even if no text is unread any more.
+    """
+    is_due = holds_up_decision or any(source.cause != "awaited" for source in sources)
+    questions = [_ask_to_confirm_limits(profile, sources)] if is_due else []
     restated = [sentence for sentence in profile.unread if sentence.is_restated]
     return questions + [_ask_about_restated(profile.person, sentence) for sentence in restated]
 
@@ -40,12 +49,13 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
-    lines = list(_explain_causes(sources))
+    lines = list(_explain_causes(sources)) or [_WAS_UNREAD]
     lines += [f"Not read: “{shorten(sentence.quote, 200, placeholder='…')}”" for sentence in failed]
     lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
-    lines.append("Is that all? Until you answer, results about food or a place are provisional.")
+    in_doubt = "results about food or a place are" if sources else "that room's result is"
+    lines.append(f"Is that all? Until you answer, {in_doubt} provisional.")
     return Question(
-        id=f"twin:limits:{sources[-1].since}",
+        id=f"twin:limits:{sources[-1].since if sources else 0}",
         person=profile.person,
         kind="limits",
         title="Your limits",

@@ -23,6 +23,11 @@ class UnfinishedUpload(Value):
     file: str
     state: Literal["waiting", "paused", "skipped", "unattributed", "held"]
 
+    @property
+    def is_large(self) -> bool:
+        """Whether it is a long history."""
+        return self.queued_chars > LARGE_IMPORT_CHARS
+
 
 def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
     """Return how far one person's imports have come.
@@ -31,8 +36,8 @@ def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
     because the entries of both are consolidated together.
     """
     running = [upload for upload in uploads if not upload.is_over_allowance]
-    large = {upload.state for upload in running if upload.queued_chars > LARGE_IMPORT_CHARS}
-    small = {upload.state for upload in running if upload.queued_chars <= LARGE_IMPORT_CHARS}
+    large = {upload.state for upload in running if upload.is_large}
+    small = {upload.state for upload in running if not upload.is_large}
     is_long = "waiting" in large or "held" in large
     is_awaited = "waiting" in small or ("held" in small and not is_long)
 
@@ -41,5 +46,7 @@ def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
         if upload.state != "held":
             source = identify_source(upload.transaction_id, upload.connection)
             cause = "waiting" if upload.state == "paused" else upload.state
+            if upload.state == "waiting" and not (upload.is_large or upload.is_over_allowance):
+                cause = "awaited"
             unread.append(UnreadSource(id=source, file=upload.file, since=upload.since_version, cause=cause))
     return ReadingStatus(unread=tuple(unread), is_awaited=is_awaited, is_long=is_long)

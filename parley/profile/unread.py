@@ -8,7 +8,7 @@ from parley.records import Span, Value
 MAX_LISTED_FAILURES = 3
 """If more texts fail together, one line of the person's list stands for them all."""
 
-type UnreadCause = Literal["unclear", "failed", "waiting", "skipped", "unattributed"]
+type UnreadCause = Literal["unclear", "failed", "awaited", "waiting", "skipped", "unattributed"]
 
 
 class Unread(BaseValue):
@@ -68,7 +68,8 @@ class UnreadSource(Value):
         file: The name of one such file. None for what they told their twin.
         since: The journal version with which that text came.
         cause: It was `unclear` without an LLM, the LLM has `failed` on it, it is `waiting` or paused, it was `skipped`,
-            or its file is `unattributed` until the person says which words are theirs.
+            or its file is `unattributed` until the person says which words are theirs. It is `awaited` if it will
+            be read so soon that rooms wait for it.
     """
 
     id: str

@@ -167,7 +167,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
         unread=list(profile.unread),
-        asks_for_limits=any(source.id == upload.source for source in reading.unread),
+        asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],

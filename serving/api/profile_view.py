@@ -14,6 +14,7 @@ from actors.profile.citations import cite_decision, cite_statement, cite_value
 from actors.profile.filing import categorise_thing
 from actors.profile.link_review import EntryLink, list_links
 from actors.profile.memories import as_stored, build_memories, cite_memory
+from actors.profile_editor import ProfileEditor
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
 from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked, ValueStated, ValuesWritten
@@ -30,8 +31,11 @@ from parley.profile.entries import EntryOrigin, EntryStatus, Profile
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.rooms.debate import Source
+from parley.rooms.outcomes import Question
 from serving.api.schema import Schema
 from serving.composition import Adapters
+from serving.room_index import list_unconfirmed_closings
+from serving.services import Services
 
 PROJECT_DESCRIPTION = "The ID of the only project in which it holds. Allergies, diets and access needs hold in all."
 OCCASION_DESCRIPTION = (
@@ -220,6 +224,12 @@ def present_entry(
         links=tuple(links),
         evidence=cite_statement(entry.id, entry),
     )
+
+
+async def list_twin_questions(services: Services, person: str) -> list[Question]:
+    """List what a twin asks its person about their profile, with a confirmation of limits that a decision awaits."""
+    closings = await list_unconfirmed_closings(services.adapters.journal, person, services.adapters.clock.now())
+    return await services.twin(person).call(ProfileEditor.list_questions, closings)
 
 
 async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:

@@ -50,6 +50,7 @@ from serving.api.profile_view import (
     ProfileEntryOut,
     find_routines,
     list_entries,
+    list_twin_questions,
     list_wordings,
     present_entry,
 )
@@ -352,7 +353,7 @@ async def get_profile(
         entries=entries,
         categories=CATEGORY_TITLES,
         unread=list(stored.unread),
-        questions=await services.twin(uid).call(ProfileEditor.list_questions),
+        questions=await list_twin_questions(services, uid),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],

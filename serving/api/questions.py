@@ -23,7 +23,7 @@ from serving.api.import_review import describe_authorship, group_speakers, list_
 from serving.api.messages import PositionIn, send_position, withdraw_room_message
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, name_waiting, remove_participant
-from serving.api.profile_view import load_evidence
+from serving.api.profile_view import list_twin_questions, load_evidence
 from serving.api.releases import answer_release, ask_about_releases
 from serving.api.schema import Offset, PageSize, Uid
 from serving.api.set_aside import ask_about_set_aside, try_again
@@ -60,7 +60,7 @@ async def list_questions(
         listed = await load_listed_room(journal, room)
         questions = await _ask_in_rooms([listed], [listed.stream], uid, services, access)
         if uid in listed.summary.unconfirmed:
-            of_twin = await services.twin(uid).call(ProfileEditor.list_questions)
+            of_twin = await list_twin_questions(services, uid)
             questions += [question for question in of_twin if question.kind != "changes"]
         return questions + await ask_about_set_aside(uid, services, room)
 
@@ -74,7 +74,7 @@ async def list_questions(
     questions += await ask_about_releases(uid, services)
     questions += await ask_about_set_aside(uid, services)
     questions += [question async for question in _ask_about_uploads(uid, services)]
-    return questions + await services.twin(uid).call(ProfileEditor.list_questions)
+    return questions + await list_twin_questions(services, uid)
 
 
 @route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)

@@ -230,8 +230,8 @@ class RecountScheduler:
         stream = learned[-1].stream
         if stream.startswith("room/"):
             await self.conflicts.follow_room(learned)
-            if any(map(_closes_unconfirmed, relevant)):  # A confirmation may just have missed the count.
-                await self._reopen_if_confirmed(stream)
+            if any(map(_closes_unconfirmed, relevant)):
+                await self._reopen_for_missed_answer(stream)
             return
 
         person = parse_owner(stream)
@@ -251,7 +251,7 @@ class RecountScheduler:
             current = await query_rooms(self.journal, "current_rooms", person=person, now=self.clock.now(), limit=None)
             for listed in reversed(current):
                 if listed.summary.provisional:
-                    await self._reopen_if_confirmed(listed.stream)
+                    await self._reopen_for_answer(await self._load_room(listed.stream), person)
 
     async def _can_wait(self, person: str, learned: Sequence[StoredEvent]) -> bool:
         """Return whether rooms need not hear of what a twin has read until it has finished a long history.
@@ -265,8 +265,8 @@ class RecountScheduler:
     async def follow_reading(self, person: str) -> None:
         """Tell a person's rooms that their twin has begun a long history, or that unread text has come or gone.
 
-        The text queue changes without an event. Once all is read, a decision that it left provisional is counted again,
-        unless it conflicts with what was read: then the person gets a notice, and the next step is theirs.
+        The text queue changes without an event. Decisions are checked against the dislikes that a long history has held
+        back, but stay closed: only a person reopens a room.
         """
         twin = self.twin(person)
         reading = await twin.call(TwinMemory.check_reading)
@@ -283,29 +283,28 @@ class RecountScheduler:
             if is_stale:
                 await self._request_recount(history, person, _make_reading_key(person, history.current.bases[person]))
 
-        if reading.is_long:
-            return
-        with bind_cause(Cause(person, Priority.ROOM)):
-            await self.conflicts.follow_twin(person, (), None)
-        if has_unread:
-            return
-        for room in await self.journal.find_rooms("unconfirmed_rooms", person=person, now=self.clock.now()):
-            if person not in await self.conflicts.store.list_notified(room):
-                await self._reopen_if_confirmed(room)
+        if not reading.is_long:
+            with bind_cause(Cause(person, Priority.ROOM)):
+                await self.conflicts.follow_twin(person, (), None)
 
-    async def _reopen_if_confirmed(self, room: str) -> None:
-        """Have a closed room count again if the unread text that made it provisional is answered for, or read.
+    async def _reopen_for_missed_answer(self, room: str) -> None:
+        """Have a room that has just closed count again, if somebody's confirmation of limits missed its last count."""
+        history = await self._load_room(room)
+        for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
+            asked_at = history.get_config().proposal.asked_at
+            if await self.twin(person).call(TwinMemory.has_ended_doubt, asked_at):
+                await self._reopen_for_answer(history, person)
+                return
+
+    async def _reopen_for_answer(self, history: RoomHistory, person: str) -> None:
+        """Have a closed room count again after a person's answer, if their unread text made it provisional.
 
         The reopening names nobody, because members do not learn whose doubt it was.
         """
-        history = await self._load_room(room)
-        for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
-            if not await self.twin(person).call(TwinMemory.has_unread_text):
-                key = f"confirmed:{history.current.number}"
-                events = build_submission_events(history, Reopened(), key, self.clock)
-                with suppress(ClosingConflict):  # that closing comes here too
-                    await self.journal.append(events, new_transaction())
-                return
+        if person in list_unconfirmed(history, self.clock.now()):
+            events = build_submission_events(history, Reopened(), f"confirmed:{history.current.number}", self.clock)
+            with suppress(ClosingConflict):  # that closing looks for a missed answer
+                await self.journal.append(events, new_transaction())
 
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.

@@ -23,6 +23,8 @@ from parley.profile.entries import Statement
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
+from parley.rooms.outcomes import Question
+from serving.api.profile_view import list_twin_questions
 from serving.api.room_view import RoomState, RoomView
 from serving.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RoomChecks
@@ -74,8 +76,16 @@ class Member:
         await drain(self.harness, self.uid, ScriptedExtraction())
         await self.checks.run_job({"person": self.uid})
 
+    async def list_questions(self) -> list[Question]:
+        services = Mock(adapters=self.harness.adapters, twin=lambda _: make_handle(self.twin))
+        return await list_twin_questions(services, self.uid)
+
+    async def follow_closing(self) -> None:
+        events = await self.harness.adapters.journal.read(room_address(self.uid))
+        await self.checks.follow_events(events)
+
     async def confirm(self) -> None:
-        [question] = await self.twin.editor.list_questions()
+        [question] = await self.list_questions()
         position = self.twin.memory.fold.position
         await self.twin.editor.confirm_limits(int(question.id.rpartition(":")[2]))
         events = await self.harness.adapters.journal.read(twin_address(self.uid), after=position)
@@ -111,7 +121,7 @@ async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member,
     await ana.upload()
     await ana.queue.move("waiting", state)
     room = await ana.count()
-    [question] = await ana.twin.editor.list_questions()
+    [question] = await ana.list_questions()
     assert room.status == "closed"
     assert [(check.kind, check.person) for check in room.result.pending] == [("unread", None)]
     assert ("still reading" in room.record.model_dump_json()) == (state == "waiting")
@@ -121,7 +131,7 @@ async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member,
     assert not (await ana.count()).result.provisional
 
     await ana.queue.move(state, "skipped")
-    assert not await ana.twin.editor.list_questions()
+    assert not await ana.list_questions()
 
 
 async def test_a_history_leaves_other_rooms_firm(ana: Member) -> None:
@@ -135,7 +145,7 @@ async def test_a_history_leaves_other_rooms_firm(ana: Member) -> None:
 async def test_a_file_without_a_known_author_is_unread(ana: Member) -> None:
     data = telegram(message(1, "Kit", "Prawns harm me."), message(2, "Robin", "I know."))
     await ana.upload(NewFile("result.json", "application/json", data))
-    [question] = await ana.twin.editor.list_questions()
+    [question] = await ana.list_questions()
     assert "which words are yours in result.json" in question.text
     assert (await ana.count()).result.provisional
 
@@ -177,12 +187,58 @@ async def test_a_known_limit_vetoes_while_its_twin_reads(ana: Member) -> None:
     assert (await ana.count()).result.winner.label == "apples"
 
 
-async def test_the_doubt_ends_once_all_is_read(ana: Member) -> None:
+async def test_the_doubt_of_an_open_room_ends_once_all_is_read(ana: Member) -> None:
+    ana.waits_for_people = True
+    await ana.upload()
+    assert (await ana.count()).result.provisional
+
+    await ana.finish_reading()
+    assert not await ana.list_questions()
+    assert not (await ana.count()).result.provisional
+
+
+async def test_only_an_answer_reopens_a_room_once_all_is_read(ana: Member) -> None:
     await ana.upload()
     await ana.count()
     await ana.finish_reading()
-    assert not await ana.twin.editor.list_questions()
+    await ana.follow_closing()
+    assert (await ana.count()).result.provisional
+
+    [question] = await ana.list_questions()
+    assert question.text.startswith("A room closed before")
+
+    await ana.confirm()
     assert not (await ana.count()).result.provisional
+    assert not await ana.list_questions()
+
+
+async def test_an_answer_that_missed_the_closing_still_counts(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
+    await ana.upload()
+    await ana.count()
+    adapters = ana.harness.adapters
+    *_, closing = await adapters.journal.read(room_address(ana.uid))
+    monkeypatch.setattr(type(adapters.clock), "now", lambda _: closing.occurred_at)
+
+    await ana.twin.editor.confirm_limits()
+    assert not await ana.list_questions()
+
+    await ana.follow_closing()
+    assert not (await ana.count()).result.provisional
+
+
+async def test_a_note_brings_no_question_and_no_ballot(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
+    ana.waits_for_people = True
+    await ana.count()
+    rate = AsyncMock(wraps=cast_ballot)
+    monkeypatch.setattr("actors.twin.cast_ballot", rate)
+
+    await ana.upload(build_file("note", ana.uid, "It rained."))
+    await ana.checks.run_job({"person": ana.uid})
+    assert not await ana.list_questions()
+
+    await ana.finish_reading()
+    await ana.count()
+    assert rate.await_count == 0
 
 
 async def test_a_late_allergy_brings_a_notice_and_leaves_the_decision_to_people(ana: Member) -> None:
