@@ -1,4 +1,4 @@
-"""Reject chat exports that no parser reads, which are known by their file name or their markup."""
+"""Handle chat exports that no parser reads, which are known by their file name or their markup."""
 
 import re
 from itertools import islice
@@ -6,7 +6,7 @@ from typing import override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.documents.markup import is_html
-from ingestion.parsers.documents.text import TEXT_SUFFIXES, get_suffix
+from ingestion.parsers.documents.text import TEXT_SUFFIXES, TextParser, get_suffix
 
 TEXT_FILE_NAME = re.compile(r"whats ?app|(?:^|/)_chat\b[^/]{0,12}\.txt$|(?:^|/)\[line\]|kakaotalk", re.IGNORECASE)
 HTML_FILE_NAME = re.compile(r"(?:^|/)messages?_?\d*\.html?$", re.IGNORECASE)
@@ -29,24 +29,35 @@ class UnsupportedHtmlChatParser:
 
     def validate(self, name: str, data: bytes) -> None:
         """Always raise `RejectedInputError` with code `unsupported_type`."""
-        raise RejectedInputError(
-            "unsupported_type",
-            f"{name!r} looks like a chat, but its format is not supported, so its authors cannot be identified.",
-            "Export it again: Telegram Desktop, Messenger, Instagram and Discord as JSON, WhatsApp by its own 'Export "
-            "chat', iMessage and Signal as text, mails as .eml. If these are your own notes, take the app's name "
-            "out of the file's.",
-        )
+        raise _build_rejection(name)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Always raise, like `validate`."""
-        self.validate(name, data)
-        raise AssertionError
+        raise _build_rejection(name)
 
 
-class UnsupportedTextChatParser(UnsupportedHtmlChatParser):
-    """Rejects a text chat that would otherwise be parsed as the user's notes."""
+class UnsupportedTextChatParser(TextParser):
+    """Leaves a text chat to the LLM. Without one it is rejected, because it would pass for the user's notes."""
 
     @override
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether a text file is named like an export from WhatsApp, LINE or KakaoTalk."""
         return get_suffix(name) in TEXT_SUFFIXES and TEXT_FILE_NAME.search(name.replace("\\", "/")) is not None
+
+    @override
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse it as free text. Without an LLM, raise `RejectedInputError` with code `unsupported_type`."""
+        if not options.has_llm:
+            raise _build_rejection(name)
+        return super().parse(name, data, options)
+
+
+def _build_rejection(name: str) -> RejectedInputError:
+    """Build the error for a chat whose authors cannot be told apart."""
+    return RejectedInputError(
+        "unsupported_type",
+        f"{name!r} looks like a chat, but its format is not supported, so its authors cannot be identified.",
+        "Export it again: Telegram Desktop, Messenger, Instagram and Discord as JSON, WhatsApp by its own 'Export "
+        "chat', iMessage and Signal as text, mails as .eml. If these are your own notes, take the app's name "
+        "out of the file's.",
+    )

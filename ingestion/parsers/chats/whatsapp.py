@@ -40,7 +40,7 @@ from ingestion.parsers.chats.timestamps import (
     normalize_day_period,
 )
 from ingestion.parsers.chats.whatsapp_patterns import is_placeholder
-from ingestion.parsers.documents.text import decode_head, decode_text
+from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TextParser, decode_head, decode_text, get_suffix
 from ingestion.speakers.labels import is_field_name
 
 _AFTER = r"(?P<after>[^\d\n:\[\]\u2013\u2014-]{0,16}?)"
@@ -89,7 +89,12 @@ class WhatsAppParser:
 
         Media, calls, locations, contacts, deleted messages and group notices are skipped. Edited messages get a
         revision time 15 minutes after sending, the latest that WhatsApp allows.
+
+        WhatsApp writes no Markdown. Such a file is a note with pasted messages, in which an LLM judges who speaks.
         """
+        if options.has_llm and get_suffix(name) in MARKDOWN_SUFFIXES:
+            return TextParser().parse(name, data, options)
+
         chat_name = name
         is_archive = is_zip(data)
         if is_archive:

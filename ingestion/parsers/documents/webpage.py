@@ -3,6 +3,7 @@
 import logging
 import re
 from collections import Counter
+from copy import deepcopy
 from datetime import date
 from typing import Any
 from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
@@ -39,6 +40,7 @@ _COMMENTS = (  # trafilatura finds them only in some kinds of element.
 )
 _MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
 _VISIBLE_TEXT = "//body//text()[not(parent::script or parent::style)]"
+_HIDDEN = "//body//*[@hidden or contains(translate(@style, ' ', ''), 'display:none')]"
 _IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
 _INVALID_CHARS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
@@ -57,7 +59,8 @@ class WebPageParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the main text as one "page" item with the author whom it declares or shows, if any.
 
-        `own` stays None, because only the caller knows whether the site is the user's.
+        `own` stays None, because only the caller knows whether the site is the user's. A page without an address may
+        be their note, so an LLM also gets its callouts and side notes, and judges a byline in its text.
 
         Raises:
             RejectedInputError: If the page has no main text or too many elements.
@@ -68,9 +71,17 @@ class WebPageParser:
         words = Counter(PIECE.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
         site_author = get_meta(tree, "author")
 
+        note = None
+        if options.has_llm and not url:
+            for element in tree.xpath(_HIDDEN):
+                element.drop_tree()
+            note = deepcopy(tree)
+
         document = _extract_main_text(name, tree, options)
         title = clean_line(document.title or "")
         text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
+        if note is not None:
+            text = "\n\n".join([text, *_list_side_notes(note, text, title)]).strip()
         if _LETTER.search(text) is None:
             raise RejectedInputError(
                 "no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself."
@@ -83,7 +94,9 @@ class WebPageParser:
 
         own_name, *aliases = options.names or ("",)
         person = Author(uid="", name=own_name, aliases=aliases)
-        shown = find_byline(text, person).name or find_byline(builder.text, person).name
+        shown = ""
+        if note is None:
+            shown = find_byline(text, person).name or find_byline(builder.text, person).name
         has_copyright = " " in own_name and re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(own_name)}\b", imprint)
         is_owner = has_copyright or is_home_page(f"{name} {title}", f"{text}\n{imprint}", person)
         named = filter(None, (shown, document.author, site_author, own_name if is_owner else ""))
@@ -156,6 +169,18 @@ def _simplify_tree(tree: Any) -> None:
         inline_quote.text = "“" + _INVALID_CHARS.sub(" ", inline_quote.text or "")
         inline_quote.tail = "”" + _INVALID_CHARS.sub(" ", inline_quote.tail or "")
     etree.strip_tags(tree, "q")
+
+
+def _list_side_notes(tree: Any, main_text: str, title: str) -> list[str]:
+    """Simplify `tree` in place, and list its paragraphs that are neither title nor main text."""
+    _simplify_tree(tree)
+    etree.strip_tags(tree, "a", "span", "code")
+    etree.strip_elements(tree, "head", "script", with_tail=False)
+
+    paragraphs = [clean_text(" ".join(text.split())) for text in tree.itertext()]
+    paragraphs = [text for text in paragraphs if _LETTER.search(text) and text != title]
+    missing = Counter(PIECE.findall(" ".join(paragraphs))) - Counter(PIECE.findall(main_text))
+    return [text for text in paragraphs if missing.keys() >= set(PIECE.findall(text))]
 
 
 def _wrap_in_article(tree: Any) -> None:

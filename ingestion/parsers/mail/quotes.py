@@ -77,7 +77,8 @@ EMPTY_CONTEXT = EmailContext()
 def strip_quoted_text(text: str, context: EmailContext = EMPTY_CONTEXT) -> str:
     """Remove trailing quoted emails, keeping inline replies and the quoted lines they answer.
 
-    If the text below an attribution has no ">" prefixes, everything from there on is dropped.
+    If the text below an attribution has no ">" prefixes, everything from there on is dropped. A quotation
+    stays if nothing suggests that it is from another email: the sender may have set off their own words.
     """
     lines = text.splitlines()[:_MAX_LINES]
     plain = [_normalize_line(line) for line in lines]
@@ -90,13 +91,19 @@ def strip_quoted_text(text: str, context: EmailContext = EMPTY_CONTEXT) -> str:
             continue
         if (run_in := _INLINE_DIVIDER.search(lines[index])) is not None:
             return _join_new_lines([*lines[:index], lines[index][: run_in.start()]], marked, headers, index + 1)
+        if body.is_divider(index) and body.has_quoted_header_below(index):
+            headers.add(index)
+            continue
         if body.is_divider(index) or body.is_header(index) or body.is_lotus_header(index):
             return _join_new_lines(lines, marked, headers, _rewind_introduction(plain, index))
         if (above := body.find_attribution(index)) is not None:
             if not body.is_quoted_below(index):
                 return _join_new_lines(lines, marked, headers, above)
             headers.update(range(above, index + 1))
-    return _join_new_lines(lines, marked, headers, len(lines))
+
+    new_text = _join_new_lines(lines, marked, headers, len(lines))
+    quotes_no_mail = body.context.is_reply is False and not headers and not _ADDRESS.search(text)
+    return "\n".join(lines).strip() if new_text and quotes_no_mail and any(marked) else new_text
 
 
 def find_quoted_mail(text: str, new_text: str, context: EmailContext) -> str:
@@ -250,6 +257,12 @@ class _Body(NamedTuple):
         """Return whether the next line with text is quoted."""
         below = next((number for number in range(index + 1, len(self.lines)) if self.lines[number]), None)
         return below is not None and self.quoted[below]
+
+    def has_quoted_header_below(self, index: int) -> bool:
+        """Return whether the next line with text is a quoted address field, so that ">" marks all of that email."""
+        below = next(filter(None, self.lines[index + 1 :]), "")
+        is_field = _FIELD.fullmatch(below.lstrip("> ")[:_MAX_HEADER_LENGTH]) is not None
+        return below.startswith(QUOTE_PREFIX) and is_field and _ADDRESS.search(below) is not None
 
     def is_header(self, index: int) -> bool:
         """Return whether a quoted email's header fields start at this line.

@@ -5,18 +5,32 @@ import pytest
 from actors.rating.passages import retrieve_passages
 from scenarios.volatile_import import parse_upload
 from scenarios.volatile_twin import VolatileTwin
-from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
 from tests.unit.ingestion.authorship import NOW, UPLOAD
 
 WORDS = "I am allergic to sesame."
 SESAME = claim("allergy", "allergic to sesame", "sesame")
+BENS = "I am allergic to celery."
+MAIL = "From: Ana Sousa <ana@mail.example>\nTo: Ben Hall <ben@mail.example>\nSubject: {}\n\n{}"
+WALK = "<p>We walked along the river all afternoon, and then sat in the old market hall until it closed.</p>" * 4
+PAGE = f"<html><head><title>Sesame</title></head><body><article>{WALK}{{}}</article></body></html>"
+FILES = {
+    "KakaoTalkChats.txt": f"[Ben] [12:31 PM] {BENS}\n[Ana] [12:32 PM] {WORDS}\n[Ben] [12:33 PM] I see.",
+    "[LINE] Ben.txt": f"2026/05/04(Mon)\n12:31\tBen\t{BENS}\n12:32\tAna\t{WORDS}\n12:33\tBen\tI see.",
+    "pasted.md": f"[04/05/2026, 12:31:00] Ana: Soup?\n[04/05/2026, 12:32:00] Ben: {BENS}\n\n# Notes\n\n{WORDS}",
+    "callout.html": PAGE.format(f'<figure class="callout"><div>{WORDS}</div></figure><p hidden>{BENS}</p>'),
+    "aside.html": PAGE.format(f'<aside>I am allergic to <a href="x">sesame</a>.</aside><p class="comment">{BENS}</p>'),
+    "recipe.html": f"<html><body><h1>Halva</h1><p>By Rose Hall</p>{WALK}<p>My note: {WORDS}</p></body></html>",
+    "card.eml": MAIL.format("Dinner", f"Please give the kitchen this:\n\n> {WORDS}"),
+    "below.eml": MAIL.format("Re: Soup", f"-----Original Message-----\n> From: ben@mail.example\n> {BENS}\n\n{WORDS}"),
+}
 
 
-async def import_note(text: str, model: ScriptedExtraction) -> VolatileTwin:
+async def import_note(text: str, model: ScriptedExtraction, name: str = "note.md") -> VolatileTwin:
     core = await VolatileTwin(UPLOAD.person, WordsEmbedder(), ManualClock(NOW), model).activate()
-    await core.import_files([parse_upload(core.person, "note.md", text.encode(), NOW, has_llm=True)])
+    await core.import_files([parse_upload(core.person, name, text.encode(), NOW, has_llm=True)])
     return core
 
 
@@ -62,6 +76,12 @@ async def test_code_does_not_add_somebody_elses_allergy(layout: str) -> None:
 @pytest.mark.parametrize(("unsure", "keys"), [([], ["allergy:sesame"]), ([{"n": 1}], [])])
 async def test_a_plain_allergy_is_added_unless_the_llm_doubts_its_author(unsure: list[object], keys: list[str]) -> None:
     assert await list_keys(await import_note(WORDS, ScriptedExtraction({"statements": [], "unsure": unsure}))) == keys
+
+
+@pytest.mark.parametrize("name", FILES)
+async def test_a_format_hides_none_of_their_words_and_adds_none_of_bens(name: str) -> None:
+    core = await import_note(FILES[name], CarefulExtraction(SESAME), name)
+    assert await list_keys(core) == ["allergy:sesame"]
 
 
 def test_a_chat_that_names_them_and_every_other_speaker_is_split_by_code() -> None:

@@ -244,3 +244,12 @@ def test_notes_beside_data_or_a_saved_conversation_are_read(place: str, data: st
     notes = {"Health.md": "Sesame closes my throat.", "Maps/README.md": "I love maps."}
     documents, _ = unpack("vault.zip", notes | {place: data})
     assert dict(documents).keys() >= notes.keys()
+
+
+@pytest.mark.parametrize("folder", ["Keep", "Google Notizen"])
+def test_the_notes_in_a_takeout_are_not_taken_for_generated_pages(folder: str) -> None:
+    page = '<html><body><div class="content">Sesame closes my throat.</div></body></html>'
+    note = f"Takeout/{folder}/Health"
+    members = {"Takeout/archive_browser.html": page, f"{note}.html": page, f"{note}.json": '{"title": "Health"}'}
+    documents, _ = unpack("takeout.zip", members)
+    assert documents == [(f"{note}.html", "website")]
