@@ -10,6 +10,7 @@ from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
 
 import lxml.etree as etree
 from trafilatura import bare_extraction
+from trafilatura.settings import Document
 
 from ingestion.extraction.attribution import is_home_page
 from ingestion.extraction.bylines import find_byline, may_be_person
@@ -202,7 +203,7 @@ def _wrap_in_article(tree: Any) -> None:
 def _extract_main_text(name: str, tree: Any, options: ParseOptions) -> Any:
     """Simplify `tree` in place, and return its main text, title, author and date as trafilatura's `Document`.
 
-    Raises `RejectedInputError` if the page has too many elements, cannot be read or has no main text.
+    Raises `RejectedInputError` if the page has too many elements or cannot be read.
     """
     count = sum(1 for _ in tree.iter())
     if count > _MAX_ELEMENTS:
@@ -230,11 +231,7 @@ def _extract_main_text(name: str, tree: Any, options: ParseOptions) -> Any:
         raise RejectedInputError(
             "malformed", f"{name!r} cannot be read as a web page.", "Save its text instead."
         ) from cause
-    if document is None:
-        raise RejectedInputError(
-            "no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself."
-        )
-    return document
+    return document or Document()
 
 
 def _unescape_markdown(text: str) -> str:

@@ -22,6 +22,7 @@ FILES = {
     "pasted.md": f"[04/05/2026, 12:31:00] Ana: Soup?\n[04/05/2026, 12:32:00] Ben: {BENS}\n\n# Notes\n\n{WORDS}",
     "callout.html": PAGE.format(f'<figure class="callout"><div>{WORDS}</div></figure><p hidden>{BENS}</p>'),
     "aside.html": PAGE.format(f'<aside>I am allergic to <a href="x">sesame</a>.</aside><p class="comment">{BENS}</p>'),
+    "keep.html": f'<html><body><div class="note"><div class="content">{WORDS}</div></div></body></html>',
     "recipe.html": f"<html><body><h1>Halva</h1><p>By Rose Hall</p>{WALK}<p>My note: {WORDS}</p></body></html>",
     "card.eml": MAIL.format("Dinner", f"Please give the kitchen this:\n\n> {WORDS}"),
     "below.eml": MAIL.format("Re: Soup", f"-----Original Message-----\n> From: ben@mail.example\n> {BENS}\n\n{WORDS}"),
