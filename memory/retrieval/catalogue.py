@@ -4,89 +4,109 @@ All of it is read from what is stored with a memory, so nothing has to be embedd
 """
 
 import re
+from array import array
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import date, datetime, tzinfo
+
+import numpy as np
+from numpy.typing import NDArray
 
 from memory.retrieval.query import has_name
 from parley.records import Memory
 from parley.text.temporal.date_forms import DateRange
 
+type Days = NDArray[np.intp]
+"""The ordinals of the days on which memories were written, or `UNDATED`."""
+
 type _Conversation = tuple[str, str]
 """A file's name and a thread in it."""
+
+UNDATED = 0
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 
 
 class Catalogue:
-    """An index of memories by time and by conversation."""
+    """An index of memories by time and by conversation. It numbers them as they arrive, as a `KeywordIndex` does."""
 
     def __init__(self) -> None:
-        self._written_at: dict[str, datetime] = {}
-        self._days: dict[tzinfo | None, dict[str, date]] = {}  # the same, in each zone that was asked for
-        self._appointments: dict[str, list[DateRange]] = {}
-        self._conversations: defaultdict[_Conversation, set[str]] = defaultdict(set)
-        self._by_speaker: defaultdict[str, dict[str, Memory]] = defaultdict(dict)
+        self._written_at: list[str | None] = []  # ISO times, by number
+        self._days: dict[tzinfo | None, array[int]] = {}  # the same as `Days`, in each zone that was asked for
+        self._appointments: dict[int, list[DateRange]] = {}
+        self._conversations: defaultdict[_Conversation, set[int]] = defaultdict(set)
+        self._by_speaker: defaultdict[str, defaultdict[_Conversation, dict[int, Memory]]] = defaultdict(
+            lambda: defaultdict(dict)
+        )
 
     def list_speakers(self, allowed: Callable[[Memory], bool]) -> list[str]:
         """Return the names of the other people who have written any of the allowed memories."""
-        return [name for name, memories in self._by_speaker.items() if any(map(allowed, memories.values()))]
+        return [speaker for speaker in self._by_speaker if any(self._find_conversations(speaker, allowed))]
 
     def add(self, memory: Memory) -> None:
         """Index a memory. A calendar counts for the days that it lists, and an undated text for none."""
+        number = len(self._written_at)
         data = memory.metadata
+        has_no_day = data.get("calendar") or data.get("undated") or data.get("source") == "profile"
+        self._written_at.append(None if has_no_day else data["created_at"])
         if data.get("calendar"):
-            self._appointments[memory.id] = list(_read_appointments(memory.text))
-        elif not data.get("undated") and data.get("source") != "profile":
-            self._written_at[memory.id] = datetime.fromisoformat(data["created_at"])
-            for zone, days in self._days.items():
-                days[memory.id] = self._written_at[memory.id].astimezone(zone).date()
+            self._appointments[number] = list(_read_appointments(memory.text))
 
+        conversation = _find_conversation(memory)
         if data.get("domain") == "message":
-            self._conversations[_find_conversation(memory)].add(memory.id)
+            self._conversations[conversation].add(number)
         if speaker := data.get("speaker"):
-            self._by_speaker[speaker][memory.id] = memory
+            self._by_speaker[speaker][conversation][number] = memory
 
-    def remove(self, memory: Memory) -> None:
-        """Take out a memory that was added."""
-        self._written_at.pop(memory.id, None)
+    def remove(self, number: int, memory: Memory) -> None:
+        """Take out the memory that was added under this number."""
+        self._written_at[number] = None
         for days in self._days.values():
-            days.pop(memory.id, None)
-        self._appointments.pop(memory.id, None)
-        self._conversations.get(_find_conversation(memory), set()).discard(memory.id)
-        self._by_speaker.get(memory.metadata.get("speaker", ""), {}).pop(memory.id, None)
+            if number < len(days):
+                days[number] = UNDATED
+        self._appointments.pop(number, None)
 
-    def find_days(self, zone: tzinfo | None) -> Mapping[str, date]:
-        """Return the day on which each memory was written, by ID. Calendars and undated texts have none."""
-        if zone not in self._days:
-            self._days[zone] = {id: at.astimezone(zone).date() for id, at in self._written_at.items()}
-        return self._days[zone]
+        conversation = _find_conversation(memory)
+        self._conversations[conversation].discard(number)
+        if speaker := memory.metadata.get("speaker"):
+            del self._by_speaker[speaker][conversation][number]
 
-    def find_during(self, period: DateRange, zone: tzinfo | None) -> set[str]:
-        """Return the IDs of the memories that were written in a period, or that list an appointment in it."""
-        found = {id for id, day in self.find_days(zone).items() if period.first <= day <= period.last}
+    def find_days(self, zone: tzinfo | None) -> Days:
+        """Return the day on which every memory was written, by number. A calendar is undated."""
+        days = self._days.setdefault(zone, array("I"))
+        for at in self._written_at[len(days) :]:
+            days.append(datetime.fromisoformat(at).astimezone(zone).toordinal() if at else UNDATED)
+        return np.array(days, dtype=np.intp)
 
-        for id, appointments in self._appointments.items():
+    def find_during(self, period: DateRange, zone: tzinfo | None) -> list[int]:
+        """Return the numbers of the memories that were written in a period, or that list an appointment in it."""
+        days = self.find_days(zone)
+        found = np.flatnonzero((period.first.toordinal() <= days) & (days <= period.last.toordinal())).tolist()
+
+        for number, appointments in self._appointments.items():
             if any(first <= period.last and period.first <= last for first, last in appointments):
-                found.add(id)
+                found.append(number)
         return found
 
-    def find_with(self, name: str, allowed: Callable[[Memory], bool]) -> set[str]:
-        """Return the IDs of what a person wrote, and of the other messages in their conversations.
+    def find_with(self, name: str, allowed: Callable[[Memory], bool]) -> set[int]:
+        """Return the numbers of what a person wrote, and of the other messages in their conversations.
 
         Args:
             allowed: The access filter. A hidden message does not reveal that its writer took part.
         """
-        written: list[Memory] = []
-        for speaker, memories in self._by_speaker.items():
+        found: set[int] = set()
+        for speaker, written in self._by_speaker.items():
             if has_name(speaker, name):
-                written += filter(allowed, memories.values())
-
-        found = {memory.id for memory in written}
-        for conversation in set(map(_find_conversation, written)):
-            found.update(self._conversations.get(conversation, ()))
+                for conversation in self._find_conversations(speaker, allowed):
+                    found.update(written[conversation], self._conversations[conversation])
         return found
+
+    def _find_conversations(self, speaker: str, allowed: Callable[[Memory], bool]) -> Iterator[_Conversation]:
+        """Yield the conversations in which a speaker has written an allowed memory."""
+        for conversation, memories in self._by_speaker[speaker].items():
+            if any(map(allowed, memories.values())):
+                yield conversation
 
 
 def read_title(memory: Memory) -> str:

@@ -6,11 +6,14 @@ from collections import ChainMap, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import chain, groupby, islice
+from itertools import chain, islice
 from typing import NamedTuple
 
-from memory.retrieval.catalogue import Catalogue, read_title
-from memory.retrieval.keyword_index import KeywordIndex, tokenize
+import numpy as np
+from numpy.typing import NDArray
+
+from memory.retrieval.catalogue import UNDATED, Catalogue, read_title
+from memory.retrieval.keyword_index import KeywordIndex, Scores, take_best, tokenize
 from memory.retrieval.query import find_names, find_people, find_periods, find_subjects, strip_names, to_first_person
 from memory.retrieval.ranking import (
     Terms,
@@ -25,6 +28,8 @@ from parley.ports import MemoryStore
 from parley.records import Memory
 from parley.text.temporal.date_forms import DateRange
 from parley.text.temporal.dates import TIME_WORD
+
+type _Mask = NDArray[np.bool_]
 
 _MAX_CANDIDATES = 60
 _MAX_NEAREST = 200  # The vector search knows no period, so most of its results are from other times.
@@ -74,18 +79,51 @@ class MemoryQuery(NamedTuple):
         return self.allowed(memory) and not is_expired(memory, self.at)
 
 
+class _Pool:
+    """The memories of one search, by number: those of the index, and then any that only the store knows yet."""
+
+    def __init__(self, index: KeywordIndex, known: dict[str, Memory], nearest: Iterable[Memory]) -> None:
+        ahead = {memory.id: memory for memory in nearest if memory.id not in index.numbers}
+        self._memories = ChainMap(known, ahead)
+        self._numbers = ChainMap(index.numbers, {id: number for number, id in enumerate(ahead, len(index.ids))})
+        self._ids = [*index.ids, *ahead]
+
+    def __len__(self) -> int:
+        return len(self._ids)
+
+    def list_numbers(self, memories: Iterable[Memory]) -> list[int]:
+        """Return the numbers of some memories, in order."""
+        return [self._numbers[memory.id] for memory in memories]
+
+    def pad[T: np.generic](self, values: NDArray[T], filler: int = 0) -> NDArray[T]:
+        """Extend an array over the indexed memories to all of the pool."""
+        return np.pad(values, (0, len(self) - len(values)), constant_values=filler)
+
+    def look_up(self, scores: Scores, memories: Iterable[Memory]) -> dict[str, float]:
+        """Return the scores of some memories, by ID."""
+        return {memory.id: scores.item(self._numbers[memory.id]) for memory in memories}
+
+    def take_best(self, scores: Scores, among: _Mask) -> Iterator[Memory]:
+        """Yield the marked memories, highest score first."""
+        return (self._memories[id] for id in take_best(scores, np.flatnonzero(among), self._ids))
+
+
 class _Signals(NamedTuple):
     """What speaks for the memories in one search.
 
     Attributes:
-        matches: How well each fits the question's meaning and words, by ID.
-        bonuses: What each gains from the period, the people and the entities that were asked about, by ID.
+        pool: The memories, in the order of the arrays.
+        is_match: Whether each was found by the question's meaning or words.
+        matches: How well each fits them.
+        bonuses: What each gains from the period, the people and the entities that were asked about.
         terms: The question's weighted words.
         subjects: The names of those whom the question is about.
     """
 
-    matches: defaultdict[str, float]
-    bonuses: defaultdict[str, float]
+    pool: _Pool
+    is_match: _Mask
+    matches: Scores
+    bonuses: Scores
     terms: Terms
     subjects: set[str]
 
@@ -143,9 +181,12 @@ class Namespace:
         if (memory := self.known.pop(id, None)) is None:
             return
 
-        index = self._question_index if self._questions.pop(id, None) else self._index
-        index.remove(id)
-        self._catalogue.remove(memory)
+        if self._questions.pop(id, None):
+            self._question_index.remove(id)
+        else:
+            self._catalogue.remove(self._index.numbers[id], memory)
+            self._index.remove(id)
+
         if _is_passage(memory):
             del self._files[memory.metadata["sha256"]][id]
             self._places.pop(memory.metadata["sha256"], None)
@@ -236,27 +277,25 @@ class Namespace:
         speakers = find_names(hints, self._catalogue.list_speakers(search.admits))
         words = strip_names(search.text, [*search.names, *speakers])
         by_words, terms = match_words(self._index, words, self.known, search.admits)
-        matches = _read_cosines(nearest)
-        for id, score in by_words.items():
-            matches[id] += score
+        pool = _Pool(self._index, self.known, nearest)
+        matches = _read_cosines(pool, nearest) + pool.pad(by_words)
+        is_match = pool.pad(by_words) > 0
+        is_match[pool.list_numbers(nearest)] = True
 
         people = [search.person] if search.person else find_people(hints, search.names, speakers)
-        dated = self._score_periods(periods, search)
-        bonuses = defaultdict(float, self._score_entities(search))
-        for id, score in dated.items():
-            bonuses[id] += score
-        for id in self._find_with(people, search):
-            bonuses[id] += _PERSON_WEIGHT
+        by_period = self._score_periods(periods, search)
+        bonuses = pool.pad(self._score_entities(search) + by_period)
+        bonuses[list(self._find_with(people, search))] += _PERSON_WEIGHT
 
         subjects = find_subjects(search.text, search.names, speakers)
-        signals = _Signals(matches, bonuses, terms, subjects)
+        signals = _Signals(pool, is_match, matches, bonuses, terms, subjects)
         if search.is_topic:
-            return deduplicate(_sort_hits(self._score_sessions(self._restrict(search), signals, nearest, {})))
-        return self._rank_twice(self._restrict(search), signals, nearest, dated)
+            return deduplicate(_sort_hits(self._score_sessions(self._restrict(search), signals)))
 
-    def _rank_twice(
-        self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory], dated: Collection[str]
-    ) -> list[Memory]:
+        dated = {self._index.ids[number] for number in np.flatnonzero(by_period)}
+        return self._rank_twice(self._restrict(search), signals, dated)
+
+    def _rank_twice(self, search: MemoryQuery, signals: _Signals, dated: Collection[str]) -> list[Memory]:
         """Return the best hits, and then a ranking that favours their words and days (pseudo-relevance feedback).
 
         One event leaves several texts, and many of them share no word with a question about it.
@@ -264,16 +303,23 @@ class Namespace:
         Args:
             dated: As for `deduplicate`.
         """
-        hits = deduplicate(_sort_hits(self._score_sessions(search, signals, nearest, {})), dated)
+        pool = signals.pool
+        scored = _sort_hits(self._score_sessions(search, signals))
+        hits = deduplicate(scored, dated)
 
-        resemblance = score_resemblance(self._index, hits)
-        days = self._catalogue.find_days(search.at.tzinfo)
-        feedback = score_nearness(chain(resemblance, signals.matches), days, hits)
-        for id, score in resemblance.items():
-            feedback[id] += score
+        resemblance = pool.pad(score_resemblance(self._index, hits))
+        days = pool.pad(self._catalogue.find_days(search.at.tzinfo), UNDATED)
+        nearness = score_nearness(days, pool.list_numbers(hits))
 
-        sessions = self._score_sessions(search, signals, nearest, feedback)
-        return deduplicate(_select_leading(hits, signals.matches) + rank_with_feedback(sessions, feedback), dated)
+        # Its day alone does not make a memory related.
+        is_related = signals.is_match | (signals.bonuses > 0) | (resemblance > 0)
+        is_related[pool.list_numbers(scored)] = True
+        feedback = np.where(is_related, nearness + resemblance, 0.0)
+
+        sessions = self._score_sessions(search, signals, feedback)
+        leading = _select_leading(hits, pool.look_up(signals.matches, hits))
+        following = rank_with_feedback(sessions, pool.look_up(feedback, chain.from_iterable(sessions)))
+        return deduplicate(leading + following, dated)
 
     def search_messages(self, words: str) -> list[Memory]:
         """Return the 60 imported messages that best match the words, or all if there are no more."""
@@ -294,57 +340,56 @@ class Namespace:
 
     def _restrict(self, search: MemoryQuery) -> MemoryQuery:
         """Return a query whose access filter also requires its period and its person, if it has any."""
-        required: list[set[str]] = []
+        required: list[set[int]] = []
         if search.period:
-            required.append(self._catalogue.find_during(search.period, search.at.tzinfo))
+            required.append(set(self._catalogue.find_during(search.period, search.at.tzinfo)))
         if search.person:
             required.append(self._find_with([search.person], search))
         if not required:
             return search
 
-        fitting = set.intersection(*required)
+        fitting = {self._index.ids[number] for number in set.intersection(*required)}
         return search._replace(allowed=lambda memory: memory.id in fitting and search.allowed(memory))
 
-    def _find_with(self, people: Iterable[str], search: MemoryQuery) -> set[str]:
-        """Return the IDs of the memories that name any of these people, or are from a conversation with them."""
-        found: set[str] = set()
+    def _find_with(self, people: Iterable[str], search: MemoryQuery) -> set[int]:
+        """Return the numbers of the memories that name any of these people, or are from a conversation with them."""
+        found: set[int] = set()
         for name in people:
             found.update(self._index.find_containing(name), self._catalogue.find_with(name, search.admits))
         return found
 
-    def _score_periods(self, periods: Iterable[DateRange], search: MemoryQuery) -> dict[str, float]:
-        """Return a bonus by memory ID for being from one of the periods, and a smaller one for the days after it."""
-        during: set[str] = set()
-        after: set[str] = set()
+    def _score_periods(self, periods: Iterable[DateRange], search: MemoryQuery) -> Scores:
+        """Return every memory's bonus for being from one of the periods, or a smaller one for the days after it."""
+        during: list[int] = []
+        after: list[int] = []
         for period in periods:
-            during |= self._catalogue.find_during(period, search.at.tzinfo)
+            during += self._catalogue.find_during(period, search.at.tzinfo)
             if period.last < search.at.date():
-                after |= self._catalogue.find_during(DateRange(period.last, period.last + _MAX_DELAY), search.at.tzinfo)
-        return dict.fromkeys(after, _AFTER_PERIOD_WEIGHT) | dict.fromkeys(during, _PERIOD_WEIGHT)
+                after += self._catalogue.find_during(DateRange(period.last, period.last + _MAX_DELAY), search.at.tzinfo)
+
+        scores = np.zeros(len(self._index.ids))
+        scores[after] = _AFTER_PERIOD_WEIGHT
+        scores[during] = _PERIOD_WEIGHT
+        return scores
 
     def _score_sessions(
-        self, search: MemoryQuery, signals: _Signals, nearest: Sequence[Memory], feedback: Mapping[str, float]
+        self, search: MemoryQuery, signals: _Signals, feedback: Scores | float = 0.0
     ) -> list[list[Memory]]:
         """Score the most promising allowed memories: a message with its day of the conversation, any other alone.
 
         Args:
-            feedback: What makes a memory more promising, by ID. It is not part of the score.
+            feedback: What makes a memory more promising. It is not part of the score.
         """
-        memories = ChainMap(self.known, {memory.id: memory for memory in nearest})  # The store may be ahead.
-
-        def is_admitted(id: str) -> bool:
-            return search.admits(memories[id])
-
-        plain = islice(_take_best(signals.matches, is_admitted), _MAX_PLAIN_HITS)
-        totals = {id: signals.matches[id] for id in chain(feedback, list(signals.matches), signals.bonuses)}
-        for id, score in chain(signals.bonuses.items(), feedback.items()):
-            totals[id] += score
+        gains = signals.bonuses + feedback
+        is_candidate = signals.is_match | (gains > 0)
+        plain = filter(search.admits, signals.pool.take_best(signals.matches, signals.is_match))
+        promising = filter(search.admits, signals.pool.take_best(signals.matches + gains, is_candidate))
 
         sessions: list[list[Memory]] = []
         taken: set[str] = set()
-        for id in chain(plain, _take_best(totals, is_admitted)):
-            if id not in taken:
-                session = self._list_session(memories[id], search)
+        for candidate in chain(islice(plain, _MAX_PLAIN_HITS), promising):
+            if candidate.id not in taken:
+                session = self._list_session(candidate, search)
                 sessions.append(self._score_session(session, search, signals))
                 taken.update(memory.id for memory in session)
             if len(sessions) >= (_MAX_SESSIONS if len(taken) < _ENOUGH_MEMORIES else _MIN_SESSIONS):
@@ -367,24 +412,25 @@ class Namespace:
             if signals.subjects.intersection(writers):
                 by_subject.add(memory.id)
 
-        matches = [signals.matches[memory.id] for memory in session]
+        matches = signals.matches[signals.pool.list_numbers(session)].tolist()
+        bonuses = signals.pool.look_up(signals.bonuses, session)
         scores: dict[str, float] = {}
         for memory, score in zip(session, score_in_context(session, matches, signals.terms, search.text), strict=True):
-            scores[memory.id] = score + signals.bonuses[memory.id]
+            scores[memory.id] = score + bonuses[memory.id]
             if by_subject and memory.id not in by_subject:
                 scores[memory.id] -= _SPEAKER_WEIGHT
         return [memory.with_score(scores[memory.id]) for memory in session]
 
-    def _score_entities(self, search: MemoryQuery) -> dict[str, float]:
-        """Return a bonus by memory ID for naming one of `search.entities`. It is smaller for a frequent name.
+    def _score_entities(self, search: MemoryQuery) -> Scores:
+        """Return every memory's bonus for naming one of `search.entities`. It is smaller for a frequent name.
 
         Names are looked up in the current texts, so they also lead to chat turns, and never to a deleted memory.
         """
-        scores: dict[str, float] = {}
+        scores = np.zeros(len(self._index.ids))
         for name in search.entities:
-            ids = self._index.find_containing(name)
-            if len(ids) <= _MAX_CANDIDATES:
-                scores |= {id: max(scores.get(id, 0.0), _ENTITY_WEIGHT / len(ids) ** 0.5) for id in ids}
+            numbers = self._index.find_containing(name)
+            if 0 < len(numbers) <= _MAX_CANDIDATES:
+                scores[numbers] = np.maximum(scores[numbers], _ENTITY_WEIGHT / len(numbers) ** 0.5)
         return scores
 
 
@@ -411,20 +457,15 @@ def _select_leading(hits: Sequence[Memory], matches: Mapping[str, float]) -> lis
     return leading
 
 
-def _take_best(scores: Mapping[str, float], is_found: Callable[[str], bool]) -> Iterator[str]:
-    """Yield the IDs for which `is_found` holds, highest score first, with ties ordered by ID."""
-    ranked = sorted(scores, key=scores.__getitem__, reverse=True)
-    ties = (sorted(ids) for _, ids in groupby(ranked, key=scores.__getitem__))
-    return filter(is_found, chain.from_iterable(ties))
-
-
-def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:
-    """Return the cosines of a vector search by memory ID.
+def _read_cosines(pool: _Pool, nearest: Sequence[Memory]) -> Scores:
+    """Return every memory's cosine from the results of a vector search.
 
     A memory that the store did not return counts as much as the last one that it did.
     """
     lowest = min((memory.score for memory in nearest), default=0.0)
-    return defaultdict(lambda: lowest, {memory.id: memory.score for memory in nearest})
+    cosines = np.full(len(pool), lowest, dtype=float)
+    cosines[pool.list_numbers(nearest)] = [memory.score for memory in nearest]
+    return cosines
 
 
 def is_expired(memory: Memory, at: datetime) -> bool:

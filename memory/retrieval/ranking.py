@@ -5,11 +5,12 @@ The weights are in units of cosine. They were chosen with `python -m evals locom
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from datetime import date
-from functools import cache
 from statistics import fmean
 
-from memory.retrieval.keyword_index import KeywordIndex
+import numpy as np
+
+from memory.retrieval.catalogue import UNDATED, Days
+from memory.retrieval.keyword_index import KeywordIndex, Scores, take_best
 from memory.retrieval.windows import find_session
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
@@ -43,22 +44,23 @@ _COST_PER_CHAR = 0.0002  # A long text takes the room of several short ones.
 
 def match_words(
     index: KeywordIndex, words: str, known: Mapping[str, Memory], allowed: Callable[[Memory], bool]
-) -> tuple[dict[str, float], Terms]:
-    """Return what a query's words add to the cosine of each memory, by ID, and their weights for `score_in_context`.
+) -> tuple[Scores, Terms]:
+    """Return what a query's words add to the cosine of every memory, and their weights for `score_in_context`.
 
     Both fade if even the best text has few of the words: one in common is chance, but all of them are a lookup.
     Only an allowed text counts as the best, or the order of the results would show what a hidden one says.
     """
-    bm25 = index.search(words)
-    best = next((id for id in bm25 if allowed(known[id])), None)
+    bm25 = index.score(words)
+    ranked = take_best(bm25, np.flatnonzero(bm25), index.ids)
+    best = next((id for id in ranked if allowed(known[id])), None)
     if best is None:
-        return {}, ()
+        return np.zeros_like(bm25), ()
 
     terms = index.weigh_terms(words)
     enough = _TRUSTED_MESSAGE_COVERAGE if find_session(known[best]) else _TRUSTED_COVERAGE
     trust = min(1.0, _measure_coverage(terms, [best]) / enough) ** 2
-    scale = trust * _BM25_WEIGHT / bm25[best]
-    return {id: scale * score for id, score in bm25.items()}, [(trust * share, texts) for share, texts in terms]
+    scale = trust * _BM25_WEIGHT / bm25[index.numbers[best]]
+    return scale * bm25, [(trust * share, texts) for share, texts in terms]
 
 
 def score_in_context(
@@ -89,28 +91,23 @@ def score_in_context(
         yield score + _OPENING_WEIGHT / (1 + index // 2)
 
 
-def score_resemblance(index: KeywordIndex, hits: Sequence[Memory]) -> dict[str, float]:
-    """Return a bonus by memory ID for sharing rare words with the best hits. The nth hit counts 1/n."""
+def score_resemblance(index: KeywordIndex, hits: Sequence[Memory]) -> Scores:
+    """Return every memory's bonus for sharing rare words with the best hits. The nth hit counts 1/n."""
     examples = {hit.id: _RESEMBLANCE_WEIGHT / rank for rank, hit in enumerate(hits[:_WORD_EXAMPLES], 1)}
-    return index.find_similar(examples)
+    return index.score_similarity(examples)
 
 
-def score_nearness(ids: Iterable[str], days: Mapping[str, date], hits: Sequence[Memory]) -> dict[str, float]:
-    """Return a bonus for each of these memory IDs for being written near the days of the best hits.
+def score_nearness(days: Days, hits: Sequence[int]) -> Scores:
+    """Return every memory's bonus for being written near the days of the best hits, which are given by number."""
+    examples = [days[hit] for hit in hits[:_DAY_EXAMPLES] if days[hit] != UNDATED]
 
-    Args:
-        days: When the dated memories were written, by ID.
-    """
-    examples = [days[hit.id] for hit in hits[:_DAY_EXAMPLES] if hit.id in days]
+    nearness = np.zeros(len(days))
+    for rank, example in enumerate(examples, 1):
+        distances = np.abs(days - example) / _HALF_NEARNESS_DAYS
+        nearness += 1 / (1 + distances) / (1 + rank)
 
-    @cache
-    def measure_nearness(day: date | None) -> float:
-        if day is None:
-            return _UNDATED_NEARNESS
-        distances = [abs((day - example).days) / _HALF_NEARNESS_DAYS for example in examples]
-        return sum(1 / (1 + distance) / (1 + rank) for rank, distance in enumerate(distances, 1))
-
-    return {id: _NEARNESS_WEIGHT * measure_nearness(days.get(id)) for id in ids}
+    nearness[days == UNDATED] = _UNDATED_NEARNESS
+    return _NEARNESS_WEIGHT * nearness
 
 
 def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[str, float]) -> list[Memory]:
@@ -124,7 +121,7 @@ def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[s
         best = max(hit.score for hit in session)
         share = min(1.0, _SHORT_SESSION / len(session))
         for hit in session:
-            gain = _SESSION_PULL * (best - hit.score) + feedback.get(hit.id, 0.0) - _COST_PER_CHAR * len(hit.text)
+            gain = _SESSION_PULL * (best - hit.score) + feedback[hit.id] - _COST_PER_CHAR * len(hit.text)
             raised.append((hit.score + share * gain, hit))
     return [hit for _, hit in sorted(raised, key=lambda pair: -pair[0])]
 

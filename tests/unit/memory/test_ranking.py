@@ -23,6 +23,10 @@ def message(id: str, text: str, **metadata: Any) -> Memory:
     return memory(id, text, 0.3, domain="message", **metadata)
 
 
+def allow_all(_: Memory) -> bool:
+    return True
+
+
 async def search(question: str, *memories: Memory, hidden: str = "") -> list[str]:
     """Search these memories, and return the IDs of the hits.
 
@@ -150,6 +154,32 @@ async def test_one_shared_word_does_not_outweigh_meaning() -> None:
 async def test_a_code_is_found_although_the_store_misses_it() -> None:
     others = memory("similar", "Booking QX7732", 0.7), memory("far", "Tea", 0.1)
     assert (await search("QX7731", *others, memory("exact", "Booking QX7731")))[0] == "exact"
+
+
+@pytest.mark.parametrize("indexed", [[], ["old"]])
+async def test_a_memory_is_found_although_only_the_store_knows_it_yet(indexed: list[str]) -> None:
+    stored = [memory("new", "Hot broth", 0.9), memory("old", "Tea", 0.1)]
+    memory_store = AsyncMock(search=AsyncMock(return_value=stored))
+    namespace = Namespace("mel", memory_store, [memory for memory in stored if memory.id in indexed])
+
+    hits = await namespace.search(MemoryQuery("soup", ["Mel"], NOW, allow_all))
+
+    assert [hit.id for hit in hits] == ["new", "old"]
+
+
+@pytest.mark.parametrize("question", ["soup", "1 January", "Who is Bo?"])
+async def test_a_search_follows_what_was_added_replaced_and_forgotten_since_the_last(question: str) -> None:
+    memories = [message(id, f"Soup {id}", speaker="Bo", journal_id=id) for id in ("gone", "edited", "kept", "new")]
+    namespace = Namespace("mel", AsyncMock(search=AsyncMock(return_value=[])), memories[:3])
+    query = MemoryQuery(question, ["Mel"], NOW, allow_all)
+    await namespace.search(query)
+
+    namespace.forget(["gone"])
+    namespace.add(memory("question", "Soup?", is_question=True))
+    namespace.add(memory("edited", "Tea", created_at="2026-03-01"))
+    namespace.add(memories[3])
+
+    assert {hit.id for hit in await namespace.search(query)} == {"kept", "new"}
 
 
 async def test_expired_and_hidden_memories_are_left_out() -> None:
