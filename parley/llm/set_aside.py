@@ -160,6 +160,8 @@ class SiftingModel:
             known = await self._store.list_sentences()
             if any(holds(passage, sentence) for passage in passages for sentence in known):
                 return known
+            if await tester.is_accepted([*required, *others]):  # It failed by chance, or for its task or size.
+                return []
 
             found = await tester.find_refused(required) or await tester.find_refused(others)
             for sentence in dict.fromkeys(found):
@@ -223,18 +225,27 @@ def _collect_passages(contents: Iterable[str]) -> list[str]:
 
 
 def _sift(messages: Sequence[ChatMessage], sentences: Sequence[str]) -> Sequence[ChatMessage]:
-    """Leave sentences out of all but the instructions. Raises `LlmSetAside` if a required text has one."""
+    """Leave sentences out of all but the instructions. Raises `LlmSetAside` if that touches a required text."""
     if not sentences:
         return list(messages)
 
-    required = [mask_text(text) for text in _REQUIRED.get()]  # as in the search
-    for sentence in sentences:
-        if any(holds(text, sentence) for text in required):
-            error = LlmSetAside("The LLM's provider refuses some of these words, or never answers them.")
-            error.sentence = sentence
-            raise error
-
-    return [
+    masked = mask_messages(messages)  # as in the search
+    sifted = [
         message if message.role == "system" else message.replace(content=leave_out(message.content, sentences))
-        for message in mask_messages(messages)
+        for message in masked
     ]
+
+    for text in map(mask_text, filter(None, _REQUIRED.get())):
+        for sentence in sentences:
+            is_lost_with_it = text in sentence and _shows(masked, text) and not _shows(sifted, text)
+            if is_lost_with_it or holds(text, sentence):
+                error = LlmSetAside("The LLM's provider refuses some of these words, or never answers them.")
+                error.sentence = text if is_lost_with_it else sentence  # The rest may be somebody else's.
+                raise error
+    return sifted
+
+
+def _shows(messages: Sequence[ChatMessage], text: str) -> bool:
+    """Return whether a request has this text outside its instructions."""
+    passages = _collect_passages(message.content for message in messages if message.role != "system")
+    return any(text in passage for passage in passages)

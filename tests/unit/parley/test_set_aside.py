@@ -11,8 +11,10 @@ from parley.errors import LlmError, LlmRefusal, LlmSetAside, LlmUnavailable
 from parley.llm.answers import compose_prompt
 from parley.llm.passages import leave_out
 from parley.llm.prompts import SET_ASIDE
+from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.llm.set_aside import SiftingModel, require_texts
 from parley.ports import ChatMessage
+from parley.system.concurrency import bind_variable
 from scenarios.library_runtime import VolatileSetAside
 
 BAD = "I gave evidence about the assault."
@@ -95,3 +97,27 @@ async def test_the_search_does_not_cut_a_password_from_its_label() -> None:
 
 def test_a_refused_word_is_left_in_other_sentences() -> None:
     assert leave_out('["kill","Skills kill time."]', ["kill"]) == f'["{SET_ASIDE}","Skills kill time."]'
+
+
+async def test_a_limit_is_not_left_out_with_the_longer_line_of_another_prompt() -> None:
+    limit = "No venue near the site of the assault"
+    line = f"{limit}. Why: it scares me"
+    model = SiftingModel(Provider(), VolatileSetAside())
+    await model.complete(compose_prompt("Chat.", line))
+    with require_texts([limit]), pytest.raises(LlmSetAside):
+        await model.complete(compose_prompt("Judge.", {"constraint": line}))
+
+
+async def test_a_refused_comment_does_not_block_the_option_that_it_names() -> None:
+    model = SiftingModel(Provider(), VolatileSetAside())
+    with require_texts(["rice"]):
+        answer = await model.complete(compose_prompt("Judge.", ["rice", "We had rice after the assault."]))
+    assert json.loads(answer) == ["rice", SET_ASIDE]
+
+
+async def test_a_failure_that_the_words_alone_do_not_repeat_is_not_searched() -> None:
+    provider = Provider(TIMEOUT, trigger="<text>")
+    batch = "\n".join(f"<text>Note {number}.</text>" for number in range(100))
+    with pytest.raises(LlmUnavailable), bind_variable(RETRIES_TIMEOUTS, False):
+        await SiftingModel(provider, VolatileSetAside()).complete(compose_prompt("Read.", batch))
+    assert len(provider.requests) == 3
