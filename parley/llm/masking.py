@@ -8,6 +8,7 @@ from parley.ports import ChatMessage
 from parley.text.credentials import mask_secrets
 from parley.text.encoded import remove_encoded_data
 
+_LABEL_REACH = 2_000  # characters. The head of a table can be far from its rows.
 _STRUCTURE = re.compile(r'(^\[?\{".*\}\]?$|</?[a-z]+(?: [a-z]+="[\w :/+-]{0,20}")*/?>)', re.MULTILINE)
 """A line of JSON, or a tag."""
 _JSON_STRING = re.compile(r'(?P<key>"\w+": ?)?(?P<value>"(?:[^"\\]++|\\.)*+")')
@@ -16,6 +17,17 @@ _JSON_STRING = re.compile(r'(?P<key>"\w+": ?)?(?P<value>"(?:[^"\\]++|\\.)*+")')
 def mask_text(text: str) -> str:
     """Replace the encoded data and the secrets in a plain text with marks."""
     return mask_secrets(remove_encoded_data(text))
+
+
+def cut_excerpt(text: str, start: int, end: int) -> str:
+    """Return the characters [start, end) of a text. A part is masked now, while its secrets still have their labels."""
+    excerpt = text[start:end]
+    if excerpt in ("", text):
+        return excerpt
+
+    before = text[max(0, start - _LABEL_REACH) : start]
+    after = text[end : end + _LABEL_REACH].partition("\n")[0]
+    return mask_secrets(remove_encoded_data(excerpt), before, after)
 
 
 def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:

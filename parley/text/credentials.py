@@ -84,7 +84,7 @@ _RANDOM = re.compile(
 )
 
 # Masking. Of a pattern's groups, the one that takes part in a match is the secret.
-_ANY_PASSWORD = rf"(?:(?:{_PASSWORD}|passwd|mot de passe|contraseña|\bsenha|wachtwoord|hasło|lösenord|пароль)(?![a-z])|\bpass(?=[:=])|密[码碼]|パスワード|비밀번호)"
+_ANY_PASSWORD = rf"(?:(?:{_PASSWORD}|passwd|mot de passe|contraseña|\bsenha|wachtwoord|hasło|lösenord|пароль)(?![a-z])|密[码碼]|パスワード|비밀번호)"
 _ANY_KEY = rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b"
 _JOINING_WORD = r"(?:and|but|so|because|if|i|und|aber|weil|ich)\b"
 _PURPOSE = rf"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des)(?: (?!{_JOINING_WORD})[\w'’-]+){{1,4}}?)?"
@@ -103,7 +103,9 @@ _LABELLED_SECRET = re.compile(
     "|".join(
         (
             rf"{_ANY_PASSWORD}{_PURPOSE}(?:{_SEPARATOR}|{_IS})(?:[\"“„'`]([^\"“”'`\n]{{3,80}})[\"“”'`]|({_ODD_TOKEN}))",
-            rf"{_ANY_PASSWORD}(?<!words){_PURPOSE}(?:{_SEPARATOR}|{_IS})({_PLAIN_WORD}(?:[ -]{_PLAIN_WORD}){{0,5}}){_CLAUSE_END}",
+            rf"{_ANY_PASSWORD}(?<!words){_PURPOSE}(?:{_SEPARATOR}|{_IS})((?<!\n){_PLAIN_WORD}(?:[ -]{_PLAIN_WORD}){{0,5}}|{_PLAIN_WORD}){_CLAUSE_END}",
+            rf"\bpass{_SEPARATOR}({_MIXED_TOKEN})",
+            rf"(?-i:PASS|PASSWORD|SECRET|TOKEN|_KEY)=[\"']?({_TOKEN})",
             rf"{_ANY_PASSWORD}(?:[是为は]|(?:{_SAME_CLAUSE}{_IS})| ?\|? ?)(\d{{4,}}+[a-z]*+){_NO_UNIT}",
             rf"{_ANY_PASSWORD}{_SAME_CLAUSE}({_MIXED_TOKEN})",
             rf"{_RECOVERY_PHRASE}{_PURPOSE}(?:{_SEPARATOR}|{_IS})([a-z]{{3,8}}(?:,? (?!{_JOINING_WORD}|the\b)[a-z]{{3,8}}\b){{11,23}})",
@@ -123,15 +125,27 @@ _FORMATTED_SECRET = re.compile(
     re.ASCII,
 )
 _SECRET_HINT = re.compile(
-    rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_ANY_PASSWORD}|{_RECOVERY_PHRASE}|key|token|secret|bearer|schlüssel",
+    rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_ANY_PASSWORD}|{_RECOVERY_PHRASE}|pass[:=]|key|token|secret|bearer|schlüssel",
     re.IGNORECASE,
 )
+_SECRET_COLUMN = re.compile(rf"[ *\"]*(?:\w+[ _])?(?:{_ANY_PASSWORD}|pin|cv[vc])[ *\"\r]*", re.IGNORECASE)
+_CELL_BORDER = re.compile(r"[|\t]|[,;](?! )")
+_PASSWORD_LIST = re.compile(
+    rf"^[#* ]*+(?:[\w-]++ )?{_ANY_PASSWORD}[*: \r]*\n\s*+((?:[^#\r\n].*\n?)+)", re.IGNORECASE | re.MULTILINE
+)
+"""A title such as "Passwords", and the paragraph below it."""
+_LISTED_SECRET = re.compile(_MIXED_TOKEN, re.IGNORECASE)
 _DATE = re.compile(r"(?<![\w-])\d{4}-\d\d-\d\d(?![\d-])")
 
 
-def mask_secrets(text: str) -> str:
-    """Replace each secret with `SECRET_MARK`, and keep its label: "My PIN is [secret]"."""
-    return _replace_spans(text, sorted(_find_secrets(text)), SECRET_MARK)
+def mask_secrets(text: str, before: str = "", after: str = "") -> str:
+    """Replace each secret with `SECRET_MARK`, and keep its label: "My PIN is [secret]".
+
+    The label may also stand in the words `before` or `after` the text.
+    """
+    spans = [(start - len(before), end - len(before)) for start, end in _find_secrets(before + text + after)]
+    inside = [(max(start, 0), end) for start, end in spans if end > 0 and start < len(text)]
+    return _replace_spans(text, sorted(inside), SECRET_MARK)
 
 
 def find_credentials(text: str) -> list[tuple[int, int]]:
@@ -167,8 +181,29 @@ def _find_secrets(text: str) -> Iterator[tuple[int, int]]:
     for start, end in _find_search_windows(text, _SECRET_HINT):
         matches += _LABELLED_SECRET.finditer(text, start, end)
 
+    for listed in _PASSWORD_LIST.finditer(text):
+        matches += _LISTED_SECRET.finditer(text, *listed.span(1))
+
     yield from (match.span(match.lastindex or 0) for match in matches)
+    yield from _find_secret_cells(text)
     yield from _find_accounts(text)
+
+
+def _find_secret_cells(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the spans of the cells below a head such as "Password", in Markdown tables and pasted CSV."""
+    is_secret: list[bool] = []  # for each column of the current table
+    position = 0
+    for line in text.split("\n"):
+        cells = _CELL_BORDER.split(line)
+        is_head = len(cells) != len(is_secret)
+        if is_head:
+            is_secret = [_SECRET_COLUMN.fullmatch(cell) is not None for cell in cells]
+            is_secret[1 if line.startswith("|") else 0] = False  # The first cell labels its row.
+
+        for column, cell in enumerate(cells):
+            if is_secret[column] and not is_head and cell.strip(" :-\r"):
+                yield position + len(cell) - len(cell.lstrip()), position + len(cell.rstrip())
+            position += len(cell) + 1
 
 
 def _scan_text(text: str) -> Iterator[tuple[int, int]]:
@@ -178,7 +213,7 @@ def _scan_text(text: str) -> Iterator[tuple[int, int]]:
             yield from (match.span() for match in pattern.finditer(text, start, end))
     for pattern in (_KNOWN_FORMAT, _RANDOM):
         yield from (match.span() for match in pattern.finditer(text))
-    yield from _find_accounts(text)
+    yield from _find_secrets(text)  # No LLM sees these, so none can judge them private.
 
 
 def _find_accounts(text: str) -> Iterator[tuple[int, int]]:

@@ -12,6 +12,7 @@ from ingestion.extraction.llm import measure_text
 from parley.llm.answers import compose_prompt
 from parley.llm.masking import mask_messages, mask_text
 from parley.llm.quotes import copy_quote
+from parley.text.credentials import has_credentials
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, SENSITIVE
 
 BYTES = random.Random(1).randbytes(6_001)
@@ -42,8 +43,16 @@ any_data = pytest.mark.parametrize("data", DATA.values(), ids=list(DATA))
         ("I changed my password to {} yesterday.", "Tern-4471"),
         ("{} is my new password.", "Tern-4471"),
         ("**Password:** {}\nAllergy: sesame", "Tr0ub4dor&3"),
-        ("| Password | {} |", "blueWhale77"),
+        ("| Password | {} |\n| Allergy | sesame |", "blueWhale77"),
         ("DB_PASSWORD={}", "s3cr3t"),
+        ("SMTP_PASS={}\nDIET=vegan", "hunter2"),
+        ("JWT_SECRET={}", "changemeplease"),
+        ("user: ana, pass: {}", "hunter2"),
+        ("| Site | Password | Note |\n|---|---|---|\n| Bank | {} | No sesame |", "swordfish"),
+        ("name,password\nBank,{}\n\nPeanuts,sesame", "swordfish"),
+        ("Card\tPIN\nVisa\t{}", "4711"),
+        ("# Passwords\n\n- Bank: {0}\n- Mail: {0}\n\nI react to Omega3.", "Tern-4471"),
+        ("Wifi password\n{}", "Tern-4471"),
         ('{{"password": "{}"}}', "hunter2"),
         ("Mi contraseña del banco es {}.", "Gaviota77"),
         ("我的密码是{}。我对芝麻过敏。", "Tern4471"),
@@ -63,6 +72,11 @@ def test_only_the_secret_is_masked_in_text_tags_and_json(sentence: str, secret: 
         assert mask_messages(prompt) == compose_prompt("Read.", wrap(sentence.format("[secret]")))
 
 
+@pytest.mark.parametrize("text", ["Mon mot de passe est soleil.", "redis://:s3cr3t@db", "site,password\nBank,tern"])
+def test_what_is_kept_from_the_llm_is_kept_from_other_people(text: str) -> None:
+    assert has_credentials(text)
+
+
 def test_other_words_stay() -> None:
     texts = (
         *HARMLESS,
@@ -73,6 +87,11 @@ def test_other_words_stay() -> None:
         "My password manager is 1Password.",
         "It is safe to spend 1500, but dial 112 if I react.",
         "I got a tan in 2019.",
+        "Hard pass: shellfish, peanuts",
+        "Ski pass: 300 euros at most",
+        "Festival pass: vegan meals only",
+        "Wifi password:\nPeanut allergy",
+        "Bring towels, password, keys\nI avoid nuts, sesame, milk",
         "我对芝麻过敏而且不喜欢用iPhone15拍照" * 30,
         "ฉันแพ้งาและไม่กินเนื้อวัว" * 30,
         f"https://example.com/share/{BASE64[:300]}",
