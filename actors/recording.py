@@ -253,11 +253,13 @@ class Recorder:
         ids = self._list_statement_ids(event_id, report.statements)
         by_id = {entry.id: entry for entry in profile.entries}
         entries = tuple(by_id.pop(id) for id in ids if id in by_id)
+        stated = [self._fold.statements[id] for id in ids if id in self._fold.statements]
         return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
             unread=report.unread or (),
+            has_dropped=any(statement.is_unread for statement in stated),
             cautions=frozenset(report.cautions),
             cost=report.cost,
         )

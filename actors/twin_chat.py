@@ -14,6 +14,7 @@ from actors.chat.confirmation import (
     NAME_THE_SECRET,
     NOTHING_READ,
     NOTHING_RECORDED,
+    PART_NOT_READ,
     REST_NOT_RECORDED,
     describe_changes,
     describe_confidential,
@@ -480,6 +481,9 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
 
     if recorded.is_waiting:
         sentences.append(MESSAGE_WAITS)
+        links.append(LIMITS_LINK)
+    if recorded.has_dropped:
+        sentences.append(PART_NOT_READ)
         links.append(LIMITS_LINK)
     if is_statement and not sentences:
         sentences.append(NOTHING_RECORDED if exchange.has_llm else NOTHING_READ)

@@ -24,6 +24,7 @@ from ingestion.events.secrecy import find_covered, list_stored_messages
 from ingestion.events.statements import is_understood
 from ingestion.events.stored_texts import StoredText, rebuild_texts
 from ingestion.events.versions import get_item_id
+from ingestion.extraction.grounding import IndexedText, Segment
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
@@ -217,6 +218,10 @@ class VolatileTwin:
         found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
         for extracted in extraction.statements:
             found[extracted.source].append(extracted)
+        for number in extraction.doubts:  # A server would ask whose words they are.
+            source = sources[number]
+            start, end = source.part or (0, len(source.text))
+            found[number].append(Segment(IndexedText(number, source), start, end).mark_unread())
 
         stated: list[NewEvent] = []
         unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, (), now))  # to see what was left out

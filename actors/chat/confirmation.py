@@ -36,6 +36,7 @@ NOTHING_READ = (
     f"To rule something out, {USE_THE_FORM}. To search, ask a question."
 )
 REST_NOT_RECORDED = f"I recorded nothing from the rest of your message. To rule something out, {USE_THE_FORM}."
+PART_NOT_READ = f"I could not read part of your message. If it should rule options out, {USE_THE_FORM}."
 NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "

@@ -60,7 +60,7 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
         kind="limits",
         title="Your limits",
         text="\n".join(lines),
-        answers=(CONFIRM, TRY_AGAIN) if failed else (CONFIRM,),
+        answers=(CONFIRM, TRY_AGAIN) if any(sentence.failed for sentence in profile.unread) else (CONFIRM,),
         evidence=(*cite_entries(limits), *map(cite_unread, failed)),
     )
 

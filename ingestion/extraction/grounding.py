@@ -74,6 +74,7 @@ class ExtractionResponse(Value):
     statements: tuple[SkipValidation[_Claim], ...]  # `GroundedBatch` validates each by itself.
     names: tuple[OnErrorOmit[NameGroup], ...] = ()
     unsure: tuple[Unsure, ...] = ()
+    asks_secrecy: bool = Field(False, description="a text asks to keep other parts of its file secret")
 
 
 def parse_claim(claim: object) -> ValueClaim | Dismissal:
@@ -87,6 +88,11 @@ class ByteRange(NamedTuple):
     source: int
     start: int
     end: int
+
+
+def overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
+    """Return whether two quotes share any bytes of the same text."""
+    return first.source == other.source and first.start < other.end and other.start < first.end
 
 
 class IndexedText:
@@ -168,6 +174,7 @@ class GroundedBatch:
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         doubts: By the index of a text whose writer the LLM is unsure of, the names in it.
         cautions: What the person should know about the reading.
+        asks_secrecy: A text asks to keep other parts of its file secret.
         mixes_files: A quote may come from either of two files.
     """
 
@@ -183,6 +190,7 @@ class GroundedBatch:
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     doubts: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     cautions: set[Caution] = field(default_factory=set[Caution])
+    asks_secrecy: bool = False
     mixes_files: bool = False
 
     @property
@@ -219,7 +227,13 @@ class GroundedBatch:
                 self.cautions.add("unclear_author")
 
     def keep_omitted(self, earlier: "GroundedBatch") -> None:
-        """Take over the valid statements of an `earlier` answer that this repair of it has left out."""
+        """Take over what this repair has left out of an `earlier` answer: valid statements, and unread sentences."""
+        known = {(found.source, found.statement.key) for found in earlier.statements}
+        added = [found for found in self.statements if (found.source, found.statement.key) not in known]
+        answered = [*added, *self.unread, *self.dismissed]
+        if len(answered) < len(earlier.problems):
+            self.unread += [lost for lost in earlier.unread if not any(overlap(lost, place) for place in answered)]
+
         repeated = {(found.source, found.statement.key) for found in self.statements}
         self.statements += [
             found for found in earlier.statements if (found.source, found.statement.key) not in repeated
@@ -228,6 +242,7 @@ class GroundedBatch:
         self.dismissed += earlier.dismissed
         self.doubts |= earlier.doubts
         self.cautions |= earlier.cautions
+        self.asks_secrecy |= earlier.asks_secrecy
         self.mixes_files |= earlier.mixes_files
 
     def _reject(self, claim: Mapping[str, object], error: Exception) -> None:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ingestion.extraction.grounding import GroundedBatch, Segment
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.llm.masking import cut_excerpt
 from parley.llm.provider_errors import is_unanswered
 from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.system.concurrency import bind_variable
@@ -85,8 +86,8 @@ class BatchReader:
         accepted_from = segment.start
         while parts:
             part = parts.popleft()
-            accepted = source.text[accepted_from : part.start]
-            if await self._attempt([part], Surroundings(context=accepted[-CONTEXT_CHARS:])) is None:
+            accepted = cut_excerpt(source.text, max(accepted_from, part.start - CONTEXT_CHARS), part.start)
+            if await self._attempt([part], Surroundings(context=accepted)) is None:
                 continue
 
             if halves := _halve(part):

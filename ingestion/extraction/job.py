@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from ingestion.extraction.ability import check_ability
-from ingestion.extraction.grounding import ByteRange
+from ingestion.extraction.grounding import ByteRange, overlap
 from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from ingestion.extraction.spans import CharSpan
@@ -79,6 +79,7 @@ async def _extract_with_llm(
     cautions = frozenset(caution for batch in batches for caution in batch.cautions)
     names = {name: kind for batch in batches for name, kind in batch.names.items()}
     doubts = {index: writers for batch in batches for index, writers in batch.doubts.items()}
+    asks_secrecy = any(batch.asks_secrecy for batch in batches)
 
     allergies = await _find_allergies(texts, author)
     dismissed = [span for batch in batches for span in batch.dismissed]
@@ -88,7 +89,7 @@ async def _extract_with_llm(
         statements += _select_missed_allergies(stated, extracted, dismissed)
 
     statements.sort(key=lambda found: (found.source, found.start))
-    return Extraction(statements=statements, names=names, doubts=doubts, cautions=cautions)
+    return Extraction(statements=statements, names=names, doubts=doubts, asks_secrecy=asks_secrecy, cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
@@ -161,9 +162,9 @@ def _select_missed_allergies(
 
     missed: list[ExtractedStatement] = []
     for allergy in allergies:
-        if _identify_allergen(allergy) in found_allergens or any(_overlap(allergy, span) for span in dismissed):
+        if _identify_allergen(allergy) in found_allergens or any(overlap(allergy, span) for span in dismissed):
             continue
-        if _is_listed(allergy) or not any(_overlap(allergy, other) for other in found_allergies):
+        if _is_listed(allergy) or not any(overlap(allergy, other) for other in found_allergies):
             missed.append(_inherit_privacy(allergy, found))
     return missed
 
@@ -176,13 +177,8 @@ def _is_listed(allergy: ExtractedStatement) -> bool:
 
 def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedStatement]) -> ExtractedStatement:
     """Make an added allergy as private as what the LLM `found` in the same words, so that it reveals nothing."""
-    overlapping = (extracted.statement for extracted in found if _overlap(allergy, extracted))
+    overlapping = (extracted.statement for extracted in found if overlap(allergy, extracted))
     return allergy.replace(statement=allergy.statement.inherit_privacy(overlapping))
-
-
-def _overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
-    """Return whether two quotes share any bytes of the same text."""
-    return first.source == other.source and first.start < other.end and other.start < first.end
 
 
 def _identify_allergen(extracted: ExtractedStatement) -> str:

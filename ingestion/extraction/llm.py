@@ -22,6 +22,7 @@ from ingestion.extraction.prompts import (
 from parley.errors import LlmUnusable
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.cached import CachedModel
+from parley.llm.masking import cut_excerpt
 from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
@@ -85,9 +86,14 @@ def _build_segment(source: SourceText) -> Segment:
     return Segment(IndexedText(0, source), 0, len(source.text))
 
 
+def _excerpt(segment: Segment) -> str:
+    """Return a segment's text for a request."""
+    return cut_excerpt(segment.parent.text, segment.start, segment.end)
+
+
 def _isolate(segment: Segment, surroundings: Surroundings) -> Segment:
     """Return a copy of a segment that a request shows with nothing but these surroundings."""
-    return _build_segment(segment.parent.source.replace(text=segment.text, part=None, **surroundings._asdict()))
+    return _build_segment(segment.parent.source.replace(text=_excerpt(segment), part=None, **surroundings._asdict()))
 
 
 async def _request(
@@ -111,7 +117,7 @@ async def _request(
         """Turn the LLM's claims into statements. Raises ValueError to have the wrong ones repaired."""
         zone = ZoneInfo(author.timezone)
         projects = [id for id, _ in author.projects]
-        batch = GroundedBatch(segments, shown, zone, projects, known)
+        batch = GroundedBatch(segments, shown, zone, projects, known, asks_secrecy=response.asks_secrecy)
         batch.add_claims(response.statements)
         batch.add_names(response.names)
         batch.add_doubts(response.unsure)
@@ -124,7 +130,7 @@ async def _request(
         return batch
 
     try:
-        with require_texts(segment.text for segment in segments):
+        with require_texts(map(_excerpt, segments)):
             return await ask_and_read(model, messages, ExtractionResponse, ground)
     except LlmUnusable:
         if readings and readings[-1].statements:
@@ -276,15 +282,15 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
         CLAIMED_TEXT_CONTEXT if source.is_claimed else "",
         SPEAKS_AS_CONTEXT.format(names=" / ".join(source.speaks_as)) if source.speaks_as else "",
         source.context,
-        text[: min(preceding, CONTEXT_CHARS)],
-        text[preceding : segment.start],
+        cut_excerpt(text, 0, min(preceding, CONTEXT_CHARS)),
+        cut_excerpt(text, preceding, segment.start),
     )
 
     yield from (_wrap("context", part) for part in context if part)
     if source.question:
         yield _wrap("question", source.question)
-    yield _wrap("text", segment.text, attributes)
-    if following := text[segment.end : segment.end + CONTEXT_CHARS]:
+    yield _wrap("text", _excerpt(segment), attributes)
+    if following := cut_excerpt(text, segment.end, segment.end + CONTEXT_CHARS):
         yield _wrap("context", following)
 
 

@@ -124,12 +124,14 @@ class Extraction(Value):
         unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
             without an LLM. A text without any is left out.
         doubts: By the index of a text whose writer an LLM was unsure of, the names in it that may be the author's.
+        asks_secrecy: An LLM found that a text asks to keep other parts of its file secret.
     """
 
     statements: tuple[ExtractedStatement, ...] = ()
     names: dict[str, str] = Field(default_factory=dict)
     unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
     doubts: dict[int, tuple[str, ...]] = Field(default_factory=dict)
+    asks_secrecy: bool = False
     cautions: frozenset[Caution] = frozenset()
 
 
@@ -141,6 +143,7 @@ class ProfileUpdate(Value):
         ended: Earlier entries that it replaced or ended.
         protected: Confirmed hard limits that it contradicts. They hold until the person removes them.
         unread: The characters [start, end) of its sentences that were not wholly understood.
+        has_dropped: The LLM gave no usable answer about a sentence that may state a limit or a secret.
         cautions: What its author should know about the reading.
         is_waiting: It could not be read now, and waits in the queue.
         cost: What the LLM read and wrote to extract it.
@@ -150,6 +153,7 @@ class ProfileUpdate(Value):
     ended: tuple[ProfileEntry, ...] = ()
     protected: tuple[ProfileEntry, ...] = ()
     unread: tuple[tuple[int, int], ...] = ()
+    has_dropped: bool = False
     cautions: frozenset[Caution] = frozenset()
     is_waiting: bool = False
     cost: Cost = Cost()

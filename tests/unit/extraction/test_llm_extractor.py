@@ -19,6 +19,7 @@ from ingestion.extraction.job import build_extractor, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS
 from ingestion.extraction.prompts import SYSTEM_PROMPT
 from parley.errors import LlmTooLarge, LlmUnusable
+from parley.llm.masking import mask_text
 from parley.llm.parser import parse_answer
 from parley.llm.type_notation import describe_schema
 from parley.profile.access import AccessNeed
@@ -194,6 +195,17 @@ async def test_an_invalid_limit_counts_as_unread_and_costs_no_other_statement(ti
     assert liked.statement.value == KARTING
     assert lost.statement.is_unread
     assert lost.statement.quote == "Holidays are out."
+
+
+@pytest.mark.parametrize("is_repaired", [True, False])
+async def test_a_limit_that_a_repair_leaves_out_is_unread(is_repaired: bool) -> None:
+    liked = claim("like", "Karting", "karting")
+    repaired = [claim("allergy", "sesame closes my throat", "sesame")] if is_repaired else []
+    model = ScriptedExtraction([liked, claim("allergy", "sesame shuts my throat", "sesame")], [liked, *repaired])
+
+    extraction = await build_extractor(model).extract([source("Karting is fun, but sesame closes my throat.")], ANA)
+
+    assert [found.statement.is_unread for found in extraction.statements] == [False, not is_repaired]
 
 
 async def test_a_misquoted_secret_keeps_its_sentence_private() -> None:
@@ -489,3 +501,14 @@ async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
 async def test_own_words_beside_a_name_stay_the_authors(text: str) -> None:
     found = await extract(text.format("I am allergic to peanuts."), claim("allergy", "to peanuts", "peanut"))
     assert list_values(found) == [Allergy(allergen="peanut")]
+
+
+@pytest.mark.parametrize("cut", [20, 23, 520, 523])
+async def test_a_password_that_is_cut_from_its_label_is_not_sent(cut: int) -> None:
+    opening = "It rained. " * 100
+    text = f"{opening}My bank password is Tern-4471. {opening}"
+    model = ScriptedExtraction()
+
+    await build_extractor(model).extract([source(text, part=(len(opening) + cut, len(text)))], ANA)
+
+    assert "4471" not in mask_text(model.prompts[0])
