@@ -19,6 +19,7 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
+from ingestion.steps.editing import measure_changes
 from ingestion.steps.neighbours import cover_neighbours
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
@@ -58,6 +59,8 @@ async def _run_import(stores: IngestionStores, job: FileJob) -> None:
     await writer.share_known_items()
     await writer.append_facts()
     await writer.link_to_other_versions()
+    if document.deferred and file.chunks:
+        await measure_changes(stores, file, findings.claims)
 
     if plan.is_new_document or job.attempts > 1:  # Otherwise two files could queue each other for ever.
         await cover_neighbours(stores, file)

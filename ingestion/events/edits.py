@@ -1,6 +1,6 @@
 """Extract only the changed parts of an edited document, and copy the other statements from its earlier version.
 
-A paragraph is unchanged if it has the same words, neighbours and headings, since those can change its meaning or date.
+A paragraph is unchanged if it has the same words, neighbours, headings and date, since those can change its meaning.
 The copies belong to the newer file, so they outlast the earlier one.
 """
 
@@ -9,11 +9,13 @@ from bisect import bisect_right
 from collections import defaultdict, deque
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from itertools import pairwise
 from typing import NamedTuple
 
 from ingestion.events.stored_texts import StoredText, join_chunks
 from ingestion.events.versions import get_file_hash
+from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.spans import CharSpan
 from parley.events.imports import ChunkImported, EntitiesFound
@@ -22,6 +24,7 @@ from parley.journal import StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.text.sentences import Block, BlockKind, ByteOffsets, split_blocks
+from parley.text.temporal.written_dates import find_header_date
 
 
 @dataclass
@@ -56,21 +59,27 @@ class EarlierVersion:
         self._unread = [chunk.event for chunk in self._chunks if str(chunk.id) in unread or not chunk.event.deferred]
 
     def is_comparable(self, text: StoredText) -> bool:
-        """Return whether a text is part of a document that an LLM would read with the same author and project."""
+        """Return whether a text is part of a document that an LLM would read with the same author and project.
+
+        A note with another name and date only shares a template: its "tomorrow" is another day.
+        """
         if not (self._chunks and text.source.part):
             return False
         old = self._chunks[0].event
-        new = text.stored.event
-        return (old.is_claimed, old.project) == (new.is_claimed, new.project)
+        new = text.stored.narrow(ChunkImported).event
+        is_redated = new.dated_by != "upload" and text.stored.occurred_at != self._chunks[0].occurred_at
+        if is_redated and old.name != new.name:
+            return False
+        return (old.is_claimed, old.speaks_as, old.project) == (new.is_claimed, new.speaks_as, new.project)
 
-    def compare(self, text: str) -> Edit:
+    def compare(self, text: str, now: datetime) -> Edit:
         """Compare it with the whole text of its newer version."""
         unmatched: defaultdict[tuple[str, ...], deque[_Paragraph]] = defaultdict(deque)
-        for old in self._list_read_paragraphs():
+        for old in self._list_read_paragraphs(now):
             unmatched[old.key].append(old)
 
         pairs: list[tuple[_Paragraph, _Paragraph | None]] = []
-        for new in _split_paragraphs(text):
+        for new in _split_paragraphs(text, now):
             equals = unmatched[new.key]
             pairs.append((new, equals.popleft() if equals else None))
 
@@ -92,10 +101,10 @@ class EarlierVersion:
         mentions = [mention for found in select_events(self._events, EntitiesFound) for mention in found.mentions]
         return Edit(changed, Extraction(statements=kept, names={mention.text: mention.type for mention in mentions}))
 
-    def _list_read_paragraphs(self) -> Iterator[_Paragraph]:
+    def _list_read_paragraphs(self, now: datetime) -> Iterator[_Paragraph]:
         """Yield the paragraphs that were wholly understood, each with the statements that begin in it."""
         data = join_chunks(self._chunks)
-        paragraphs = _split_paragraphs(data.decode())
+        paragraphs = _split_paragraphs(data.decode(), now)
         starts = [paragraph.first_byte for paragraph in paragraphs]
 
         # What a newer file has retracted was no misreading.
@@ -129,7 +138,7 @@ async def find_edits(texts: Sequence[StoredText], earlier: Mapping[str, EarlierV
     for text in texts:
         version = earlier.get(text.sha256)
         if version and text.sha256 not in edits and version.is_comparable(text):
-            edits[text.sha256] = await asyncio.to_thread(version.compare, text.source.text)
+            edits[text.sha256] = await asyncio.to_thread(version.compare, text.source.text, text.stored.recorded_at)
     return [edits.get(text.sha256) for text in texts]
 
 
@@ -146,7 +155,7 @@ async def extract_changes(
     statements: list[ExtractedStatement] = []
     names: dict[str, str] = {}
     for number, (source, edit) in enumerate(zip(sources, edits, strict=True)):
-        changed = _select_changed(source, edit) if edit else [source]
+        changed = select_changed(source, edit) if edit else [source]
         parts += changed
         origins += [number] * len(changed)
         if edit:
@@ -155,12 +164,15 @@ async def extract_changes(
             names |= edit.kept.names
 
     extraction = await extractor.extract(parts, author, known)
+    if extraction.asks_secrecy and parts != list(sources):  # That may cover what has not changed.
+        return await extractor.extract(sources, author, known)
+
     statements += [found.replace(source=origins[found.source]) for found in extraction.statements]
     statements.sort(key=lambda found: (found.source, found.start))
     return extraction.replace(statements=statements, names=names | extraction.names)
 
 
-def _select_changed(source: SourceText, edit: Edit) -> list[SourceText]:
+def select_changed(source: SourceText, edit: Edit) -> list[SourceText]:
     """Return the changed parts of a chunk."""
     assert source.part is not None
     first, last = source.part
@@ -168,21 +180,24 @@ def _select_changed(source: SourceText, edit: Edit) -> list[SourceText]:
     return [source.replace(part=part) for part in inside]
 
 
-def _split_paragraphs(text: str) -> list[_Paragraph]:
+def _split_paragraphs(text: str, now: datetime) -> list[_Paragraph]:
     """Divide the whole of a text into its paragraphs, headings and list items."""
     blocks = split_blocks(text) or [Block(kind=BlockKind.PARAGRAPH, start=0, end=len(text), line=0)]
     spans = list(pairwise([0, *(block.line for block in blocks[1:]), len(text)]))
     words = [text[start:end].rstrip().replace("\n", " ") for start, end in spans]  # Chunks are joined by line breaks.
     padded = ["", *words, ""]
     offsets = ByteOffsets(text)
+    entry_dates = dict(find_entry_dates(text, now, "UTC"))
 
     paragraphs = []
+    day = find_header_date(text, now.date())
     headings: dict[int, str] = {}
     for number, (block, (start, end)) in enumerate(zip(blocks, spans, strict=True)):
         if block.kind is BlockKind.HEADING:
             headings = {level: title for level, title in headings.items() if level < block.level}
             headings[block.level] = words[number]
-        key = (*headings.values(), *padded[number : number + 3])
+        day = entry_dates.get(block.line, day)
+        key = (str(day), *headings.values(), *padded[number : number + 3])
         paragraphs.append(_Paragraph(key, start, end, offsets[start]))
     return paragraphs
 

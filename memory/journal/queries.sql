@@ -336,6 +336,7 @@ JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
 WHERE e.id = ANY(%(ids)s::uuid[]) ORDER BY f.sha256, f.transaction_id <> e.transaction_id, f.number;
 
+-- A file that waits for an answer about its author is unread, so it is no version to copy from.
 -- name: earlier_versions_of_files
 SELECT DISTINCT ON (newer) newer, earlier, queued.ids
 FROM unnest(%(files)s::text[]) AS newer,
@@ -344,7 +345,21 @@ FROM unnest(%(files)s::text[]) AS newer,
      LATERAL (SELECT version FROM event WHERE stream = %(stream)s AND key = 'document:' || earlier LIMIT 1) document,
      LATERAL (SELECT array_agg(id::text) AS ids, count(*) FILTER (WHERE state <> 'failed') AS untried
               FROM text_queue WHERE person = %(person)s AND sha256 = earlier) queued
+WHERE NOT EXISTS (SELECT FROM upload_file f JOIN upload u ON u.id = f.upload
+                  WHERE f.sha256 = earlier AND u.person = %(person)s AND f.speakers -> 'needs_answer' = 'true')
 ORDER BY newer, queued.untried, document.version DESC;
+
+-- The uploads are locked first, as for a choice of what to read.
+-- name: resize_queued_texts
+WITH given AS MATERIALIZED (
+    SELECT q.id, u.id AS upload, size.chars, q.chars - size.chars AS saved
+    FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS size (id, chars)
+    JOIN text_queue q USING (id) JOIN upload u USING (person, transaction_id) FOR NO KEY UPDATE OF u
+), resized AS (
+    UPDATE text_queue q SET chars = given.chars FROM given WHERE q.id = given.id
+)
+UPDATE upload u SET queued_chars = queued_chars - total.saved
+FROM (SELECT upload, sum(saved) AS saved FROM given GROUP BY upload) total WHERE u.id = total.upload;
 
 -- name: remove_queued_texts
 DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);

@@ -26,7 +26,7 @@ from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.edits import EarlierVersion, collect_earlier_versions, extract_changes, find_edits
+from ingestion.events.edits import extract_changes, find_edits
 from ingestion.events.mentions import build_name_events
 from ingestion.events.statements import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
@@ -35,6 +35,7 @@ from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES, trim_context
 from ingestion.replacements.store import ReplacementStore
+from ingestion.steps.editing import load_earlier_versions
 from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import READ_TEXT_TASK, QueuedFile, QueuedText, TextQueue, TextState
@@ -58,6 +59,7 @@ log = logging.getLogger(__name__)
 _BAD_PASSAGE = "The LLM refused a passage, or gave no usable answer about it in time. The rest was read."
 _INTERNAL_ERROR = "The text could not be read, because of an internal error."
 _OFFLINE_BATCH_CHARS = 500_000
+_SLOW_STEP_S = 10.0  # after which further small uploads do not wait for it
 _LINGER_S = 0.2  # for a further upload
 _MAX_GATHER_S = 10.0  # for files that are still being parsed
 
@@ -126,7 +128,8 @@ class FileReader:
         with bind_scope(transaction=texts[-1].stored.transaction_id):
             if twin:
                 known = await twin.call(TwinMemory.list_adjusted_entries)
-                edits = await find_edits(texts, await self._load_earlier_versions(texts))
+                documents = {text.sha256 for text in texts if text.source.part}
+                edits = await find_edits(texts, await load_earlier_versions(self._queue, self._history, documents))
                 extraction = await extract_changes(self._extractor, sources, edits, author, known)
             else:
                 newest = max(source.written_at for source in sources)
@@ -181,14 +184,6 @@ class FileReader:
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return texts
-
-    async def _load_earlier_versions(self, texts: Sequence[StoredText]) -> dict[str, EarlierVersion]:
-        """Load the earlier versions of the documents that these texts are part of, by the SHA-256 of the newer."""
-        links, unread = await self._queue.find_earlier_versions({text.sha256 for text in texts if text.source.part})
-        if not links:
-            return {}
-        events = await self._history.read_files(links.values())
-        return collect_earlier_versions(links, [*events, *await self._history.read_rulings(events)], unread)
 
     def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
         """Yield each text as the extractor's input, with its project and a number for its file."""
@@ -413,9 +408,29 @@ class QueueReader:
             return False
 
         files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
-        await finish_all(self._read_batch(batch, partial(files.read, twin), files.set_aside) for batch in batches)
+        read = partial(self._read_batch, read=partial(files.read, twin), set_aside=files.set_aside)
+        reading = asyncio.create_task(finish_all(map(read, batches)))
+        await finish_all([reading, self._read_small_uploads_beside(reading, batches, read)])
         await self._end_step()
         return True
+
+    async def _read_small_uploads_beside(
+        self, reading: asyncio.Task[list[None]], batches: Sequence[Batch], read: Callable[[Batch], Awaitable[None]]
+    ) -> None:
+        """Read other small uploads while an LLM is still `reading` these batches.
+
+        Finding a sentence that hangs takes several timeouts, and the person's next file may state an allergy.
+        """
+        taken = {text.id for batch in batches for text in batch}
+        while self._model:
+            await asyncio.wait([reading], timeout=_SLOW_STEP_S)
+            if reading.done():
+                return
+
+            due = await self._queue.list_file_texts(PARALLEL_BATCHES * MAX_BATCH_CHARS)
+            small = [text for text in due if text.state == "waiting" and not text.is_of_large_import]
+            if further := pack_batches([text for text in small if text.id not in taken], MAX_BATCH_CHARS):
+                await read(further[0])
 
     async def _list_batches(self, count: int, max_chars: int) -> list[Batch]:
         """List the next batches of imported text: up to `count`, of up to `max_chars` each."""

@@ -170,6 +170,17 @@ async def test_an_unsure_llm_asks_and_reads_again_with_the_answer(harness: TwinH
     assert await read_with(harness, uid, ScriptedExtraction([TEA])) == []
 
 
+async def test_an_edit_does_not_settle_whose_words_a_file_holds(harness: TwinHarness) -> None:
+    uid = await harness.person("editor")
+    text = f"{ODD_CHAT}\n\nIt rained all day.\n\nThe bus was late again."
+    await upload_unclear(harness, uid, text)
+
+    await receive(harness, uid, NewFile(f"{len(text)}.txt", "text/plain", f"{text}\n\nI slept.".encode()))
+    model = ScriptedExtraction()
+    await read_with(harness, uid, model)
+    assert "Storm" in model.prompts[0].partition("<text ")[2]
+
+
 async def test_a_chosen_name_settles_the_llms_next_doubt(harness: TwinHarness) -> None:
     uid = await harness.person("regular")
     file = await upload_unclear(harness, uid, ODD_CHAT)

@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 import pytest
 import pytest_asyncio
 
-from actors.chat.confirmation import MESSAGE_WAITS
+from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.replacements.store import ReplacementStore
@@ -440,6 +440,67 @@ async def test_an_edited_note_is_read_whole_if_its_earlier_version_was_not(ana: 
     await ana.upload("note", JAZZ, *FILLER, SUSHI)
     await ana.drain()
     assert await ana.list_subjects() == ["bebop", "raw fish"]
+
+
+async def test_a_small_edit_of_a_long_note_is_no_large_import(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("memory.journal.reading.LARGE_IMPORT_CHARS", 500)
+    await ana.upload("note", SUSHI, *FILLER)
+    await ana.drain()
+    await ana.upload("note", SUSHI, *FILLER, JAZZ)
+    assert (await ana.twin.memory.check_reading()).is_awaited
+
+    [amount] = (await ana.queue.measure("waiting")).values()
+    assert amount.chars < 150
+
+
+async def test_an_edit_does_not_bring_back_a_forgotten_entry(ana: Writer) -> None:
+    await ana.upload("note", *FILLER, SUSHI)
+    await ana.drain()
+    await ana.append(Forgotten(ids=((await ana.find(SUSHI)).id,)))
+    await ana.upload("note", JAZZ, *FILLER, SUSHI)
+    await ana.drain()
+    assert await ana.list_subjects() == ["bebop"]
+
+
+async def test_a_file_that_hangs_does_not_hold_up_the_next(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("serving.workers.text_queue._SLOW_STEP_S", 0.01)
+    complete = ana.model.complete
+    next_is_sent = asyncio.Event()
+
+    async def hang(messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        if SUSHI in messages[-1].content:
+            await ana.upload("export", JAZZ)
+            await next_is_sent.wait()
+        next_is_sent.set()
+        return await complete(messages, schema=schema)
+
+    monkeypatch.setattr(ana.model, "complete", hang)
+    await ana.upload("note", SUSHI)
+    await asyncio.wait_for(ana.step(), 30)
+    assert await ana.list_subjects() == ["bebop", "raw fish"]
+
+
+@pytest.mark.parametrize("form", [*FORMS, "edit"])
+async def test_a_dropped_limit_brings_the_confirmation(ana: Writer, form: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    limit = "Sesame closes my throat."
+    answer = [claim("like", SUSHI, "raw fish"), claim("allergy", "Sesame shuts my throat.", "sesame")]
+    monkeypatch.setattr(ana.model, "complete", ScriptedExtraction(*[answer] * 4).complete)
+    if form == "chat":
+        await ana.harness.say(ana.uid, f"{SUSHI} {limit}", "s", "m")
+        assert PART_NOT_READ in (await ana.twin.reply("s", "m")).full_text
+    elif form == "edit":
+        first = await ana.upload("note", f"{SUSHI} {limit}", *FILLER)
+        await ana.drain()
+        await ana.upload("note", f"{SUSHI} {limit}", *FILLER, JAZZ)
+        await ana.drain()
+        await ana.undo(first)
+    else:
+        await ana.write(form, SUSHI, limit)
+    await ana.drain()
+
+    [question] = await ana.twin.editor.list_questions()
+    assert limit in question.text
+    assert question.answers == ("that is all",)  # Nothing is queued that could be tried again.
 
 
 async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:

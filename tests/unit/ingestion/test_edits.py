@@ -12,7 +12,7 @@ from ingestion.extraction.job import build_extractor
 from parley.journal import StoredEvent
 from parley.profile.extraction import Author
 from scenarios.volatile_import import build_file_events, parse_upload
-from tests.fakes.extraction import CarefulExtraction, claim
+from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 
 ANA = Author(uid="ana", name="Ana")
 NOW = datetime(2026, 11, 20, tzinfo=UTC)
@@ -32,9 +32,9 @@ class Document:
         self.events: list[StoredEvent] = []
         self.sent = ""
 
-    async def save(self, content: str) -> set[str]:
+    async def save(self, content: str, name: str = "Diary.md", model: ScriptedExtraction | None = None) -> set[str]:
         """Import a version, and return the words that its statements point at."""
-        parsed, upload = parse_upload(ANA, "Diary.md", content.encode(), NOW)
+        parsed, upload = parse_upload(ANA, name, content.encode(), NOW)
         earlier = collect_earlier_versions({upload.sha256: self.sha256}, self.events)
         new = build_file_events(parsed, upload, lambda text: [(0, len(text))], deferred=True)
         self.sha256 = upload.sha256
@@ -42,7 +42,7 @@ class Document:
         claims = ClaimHistory(ANA, (), NOW)
         texts = rebuild_texts(self.events, {str(stored.id) for stored in self.events}, claims)
 
-        model = CarefulExtraction(claim("allergy", SESAME, "sesame"), claim("like", SAILING, "sailing"))
+        model = model or CarefulExtraction(claim("allergy", SESAME, "sesame"), claim("like", SAILING, "sailing"))
         sources = [text.source.mark_imported(NOW) for text in texts]
         extraction = await extract_changes(build_extractor(model), sources, await find_edits(texts, earlier), ANA, ())
         self.sent = "".join(re.findall(r"<text [^>]*>([^<]*)", "".join(model.prompts)))
@@ -83,3 +83,22 @@ async def test_an_allergy_that_was_listed_once_outlasts_one_of_its_two_places() 
     diary = Document()
     await diary.save(DIARY.replace(DAYS[40], f"{DAYS[40]}{SESAME}\n\n"))
     assert await diary.save(DIARY) == {SESAME}
+
+
+@pytest.mark.parametrize(
+    ("name", "opening"),
+    [("Diary.md", "{} March 2026"), ("Diary.md", "---\ndate: 2026-03-{}\n---"), ("2026-03-{}.md", "Day {}.")],
+)
+async def test_the_same_words_under_another_date_are_read_again(name: str, opening: str) -> None:
+    note = Document()
+    for day in (13, 20):
+        await note.save(f"{opening.format(day)}\n\nIt rained.\n\nI swam.\n\nI cannot come tomorrow.", name.format(day))
+    assert "tomorrow" in note.sent
+
+
+async def test_a_new_request_for_secrecy_has_all_of_the_text_read_again() -> None:
+    diary = Document()
+    await diary.save(DIARY)
+    model = ScriptedExtraction({"statements": [], "asks_secrecy": True})
+    await diary.save(f"Keep this whole file private.\n\n{DIARY}", model=model)
+    assert SESAME in diary.sent
