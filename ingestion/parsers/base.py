@@ -91,7 +91,7 @@ class ParseOptions(Value):
     has_llm: bool = False
     limit_bytes: int = Field(default=20 * 1024 * 1024, gt=0)
     limit_pages: int = Field(default=2_000, gt=0)
-    limit_chars: int = Field(default=8_000_000, gt=0)
+    limit_chars: int = Field(default=20_000_000, gt=0)  # 100,000 chat messages have about half of that.
     limit_events: int = Field(default=20_000, gt=0)
     past_days: int = Field(default=90, ge=0)
     future_days: int = Field(default=400, ge=1)
