@@ -128,6 +128,8 @@ _SECRET_HINT = re.compile(
     rf"\d(?:[ ./-]?[a-z]{{0,3}}\d){{2}}|{_ANY_PASSWORD}|{_RECOVERY_PHRASE}|pass[:=]|key|token|secret|bearer|schlüssel",
     re.IGNORECASE,
 )
+_MASKING_HINT = re.compile(rf"{_ANY_PASSWORD}|pass:|pin\b|token|bearer|=|://:")
+"""Where masking may find more than detection does. It takes four times as long."""
 _SECRET_COLUMN = re.compile(rf"[ *\"]*(?:\w+[ _])?(?:{_ANY_PASSWORD}|pin|cv[vc])[ *\"\r]*", re.IGNORECASE)
 _CELL_BORDER = re.compile(r"[|\t]|[,;](?! )")
 _PASSWORD_LIST = re.compile(
@@ -213,7 +215,9 @@ def _scan_text(text: str) -> Iterator[tuple[int, int]]:
             yield from (match.span() for match in pattern.finditer(text, start, end))
     for pattern in (_KNOWN_FORMAT, _RANDOM):
         yield from (match.span() for match in pattern.finditer(text))
-    yield from _find_secrets(text)  # No LLM sees these, so none can judge them private.
+    yield from _find_accounts(text)
+    if _MASKING_HINT.search(text.lower()):  # No LLM sees what is masked, so none can judge it private.
+        yield from _find_secrets(text)
 
 
 def _find_accounts(text: str) -> Iterator[tuple[int, int]]:
