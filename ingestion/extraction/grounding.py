@@ -13,6 +13,7 @@ from datetime import datetime, timedelta
 from difflib import SequenceMatcher
 from functools import cached_property
 from typing import Annotated, Literal, NamedTuple
+from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
@@ -95,14 +96,12 @@ def overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) ->
     return first.source == other.source and first.start < other.end and other.start < first.end
 
 
-class IndexedText:
-    """A source text with its structure, computed on first use. Positions are in characters."""
+class TextStructure:
+    """A text's sentences, offsets and private parts, computed on first use. Positions are in characters."""
 
-    def __init__(self, index: int, source: SourceText) -> None:
-        self.index = index
-        self.source = source
-        self.text = source.text
-        self.privacy = PrivacyFilter(source.text)
+    def __init__(self, text: str) -> None:
+        self.text = text
+        self.privacy = PrivacyFilter(text)
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -130,6 +129,20 @@ class IndexedText:
         )
 
 
+_STRUCTURES = WeakValueDictionary[str, TextStructure]()
+"""Those in use, by their text. The parts of a document share one, because a long diary takes seconds to scan."""
+
+
+class IndexedText:
+    """A source text with its index among those that are read together, and its structure."""
+
+    def __init__(self, index: int, source: SourceText) -> None:
+        self.index = index
+        self.source = source
+        self.text = source.text
+        self.structure = _STRUCTURES.setdefault(source.text, TextStructure(source.text))
+
+
 class Segment(NamedTuple):
     """The characters [start, end) of a text."""
 
@@ -145,7 +158,8 @@ class Segment(NamedTuple):
     @property
     def byte_range(self) -> ByteRange:
         """The segment's position in UTF-8 bytes."""
-        return ByteRange(self.parent.index, self.parent.offsets[self.start], self.parent.offsets[self.end])
+        offsets = self.parent.structure.offsets
+        return ByteRange(self.parent.index, offsets[self.start], offsets[self.end])
 
     def mark_unread(self, failed: Literal["one"] | None = None) -> ExtractedStatement:
         """Return the private statement that these words were not understood, or that the LLM has `failed` on them."""
@@ -268,7 +282,7 @@ class GroundedBatch:
         if claim.more.because and isinstance(value, Leaning):
             reason, evidence = self._locate_reason(claim.more.because, evidence)
         statement = self._build_statement(claim, value, evidence).replace(reason=reason)
-        statement = evidence.parent.privacy.apply(statement, evidence.start, evidence.end)
+        statement = evidence.parent.structure.privacy.apply(statement, evidence.start, evidence.end)
 
         source, start, end = evidence.byte_range
         extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
@@ -287,7 +301,7 @@ class GroundedBatch:
 
         self.mixes_files |= len({match.parent.source.file for match in matches}) > 1
         parent, start, end = matches[0]
-        return Segment(parent, *parent.expand_to_sentences(start, end))
+        return Segment(parent, *parent.structure.expand_to_sentences(start, end))
 
     def _locate_reason(self, words: str, evidence: Segment) -> tuple[str | None, Segment]:
         """Find the `words` of a reason in or next to a claim's quote. Return them, and the quote widened to them.
@@ -301,7 +315,7 @@ class GroundedBatch:
             raise ValueError(REASON_NOT_FOUND)
 
         for reason in (match for match in matches if match.parent is parent):
-            start, end = parent.expand_to_sentences(reason.start, reason.end)
+            start, end = parent.structure.expand_to_sentences(reason.start, reason.end)
             between = parent.text[min(end, evidence.end) : max(start, evidence.start)]
             if not between.strip():
                 return reason.text, Segment(parent, min(start, evidence.start), max(end, evidence.end))
@@ -411,7 +425,7 @@ def _guess_sentence(words: str, segments: Sequence[Segment]) -> Segment:
     longest = max(runs, key=lambda run: len(run.text.strip()))
     if not longest.text.strip():
         return segments[0]
-    return Segment(longest.parent, *longest.parent.expand_to_sentences(longest.start, longest.end))
+    return Segment(longest.parent, *longest.parent.structure.expand_to_sentences(longest.start, longest.end))
 
 
 def _find_segments(quote: str, segments: Sequence[Segment]) -> list[Segment]:

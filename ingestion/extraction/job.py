@@ -3,7 +3,9 @@
 import asyncio
 import logging
 import traceback
+from collections import defaultdict
 from collections.abc import Generator, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
 
@@ -24,6 +26,8 @@ from parley.text.foods import mentions_allergy, translate_food
 from parley.text.tables import find_section
 
 log = logging.getLogger(__name__)
+
+_IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")  # Parallel batches would take all of asyncio's threads.
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
@@ -94,19 +98,32 @@ async def _extract_with_llm(
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
     """Find the plainly stated allergies with the offline rules. If those have a bug, none are returned."""
+    loop = asyncio.get_running_loop()
+    thread = _IMPORT_THREAD if any(text.is_imported for text in texts) else None
     with _isolate_bugs():
-        found = await asyncio.to_thread(find_plain_allergies, _blank_repeated_documents(texts), author)
+        found = await loop.run_in_executor(thread, find_plain_allergies, _blank_repeated_documents(texts), author)
         return _assign_to_parts(found, texts)
     return []
 
 
 def _blank_repeated_documents(texts: Sequence[SourceText]) -> list[SourceText]:
-    """Return the texts with every part of a document emptied, except for its first.
+    """Return the texts with every part of a document emptied, except for its first, which then spans them all.
 
-    Offline rules read a document whole, so once is enough for all of its parts.
+    Offline rules go through a whole document, so once is enough for all of its parts.
     """
-    first_parts = {text.file: text for text in reversed(texts) if text.part}
-    return [text.replace(text="") if text.part and text is not first_parts[text.file] else text for text in texts]
+    borders: defaultdict[int, list[int]] = defaultdict(list)
+    for text in texts:
+        borders[text.file] += text.part or ()
+
+    merged = []
+    for text in texts:
+        if text.part is None:
+            merged.append(text)
+        elif positions := borders.pop(text.file, None):
+            merged.append(text.replace(part=(min(positions), max(positions))))
+        else:
+            merged.append(text.replace(text=""))
+    return merged
 
 
 def _assign_to_parts(found: Iterable[ExtractedStatement], texts: Sequence[SourceText]) -> list[ExtractedStatement]:

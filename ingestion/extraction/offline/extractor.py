@@ -58,15 +58,35 @@ class OfflineExtractor:
             author: Whose statements to find.
             known: The author's current entries, which new statements may supersede.
         """
-        return _extract(texts, author, known, _read_segment)
+        return _extract(texts, author, known)
 
 
 def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
-    """Find the plainly stated allergies, as a check on an LLM. To be safe, a part of a sentence is enough."""
-    extracted = _extract(texts, author, (), _read_allergies).statements
-    return [
-        found for found in extracted if isinstance(found.statement.value, Allergy) and not found.statement.is_ending
-    ]
+    """Find the plainly stated allergies, as a check on an LLM. To be safe, a part of a sentence is enough.
+
+    Of a document, only the sentences that begin in its `part` are read.
+    """
+    found: list[ExtractedStatement] = []
+    for index, source in enumerate(texts):
+        read = partial(_read_allergies, range(*source.part) if source.part else range(len(source.text)))
+        stated = _read_text(source, author, read, set(), {})
+        allergies = [(start, end, statement) for start, end, statement in stated if _states_allergy(statement)]
+        if not allergies:
+            continue
+
+        unclear_start = find_unclear_start(source, author)
+        privacy = PrivacyFilter(source.text)
+        offsets = ByteOffsets(source.text)
+        for start, end, statement in allergies:
+            if start < unclear_start:
+                marked = privacy.apply(statement, start, end)
+                found.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
+    return found
+
+
+def _states_allergy(statement: Statement) -> bool:
+    """Return whether a statement gives an allergy, rather than ending one."""
+    return isinstance(statement.value, Allergy) and not statement.is_ending
 
 
 def _read_segment(segment: LayoutSegment, context: ExtractionContext) -> Reading:
@@ -84,8 +104,11 @@ def _read_segment(segment: LayoutSegment, context: ExtractionContext) -> Reading
     return Reading() if segment.label else read_sentence(segment.text, context)
 
 
-def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> Reading:
-    """Read a segment, and add the allergies that any part of it states. Short forms are left to the LLM."""
+def _read_allergies(wanted: range, segment: LayoutSegment, context: ExtractionContext) -> Reading:
+    """Read a `wanted` segment, and add the allergies that any part of it states. Short forms are left to the LLM."""
+    if segment.start not in wanted:
+        return Reading()
+
     context = replace(context, is_description=False)
     reading = _read_segment(segment, context)
     if reading.is_whole:
@@ -96,10 +119,8 @@ def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> Readi
     return Reading([*reading.findings, *allergies])
 
 
-def _extract(
-    texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry], read: _SegmentReader
-) -> Extraction:
-    """Apply `read` to every segment of the texts, and return the statements with their privacy and byte offsets."""
+def _extract(texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]) -> Extraction:
+    """Read every segment of the texts, and return the statements with their privacy and byte offsets."""
     extracted: list[ExtractedStatement] = []
     unread: dict[int, list[CharSpan]] = {}
     cautions: set[Caution] = set()
@@ -108,7 +129,7 @@ def _extract(
         privacy = PrivacyFilter(source.text)
         offsets = ByteOffsets(source.text)
         is_whole: dict[CharSpan, bool] = {}
-        for start, end, statement in _read_text(source, author, read, cautions, is_whole):
+        for start, end, statement in _read_text(source, author, _read_segment, cautions, is_whole):
             if start >= unclear_start:
                 cautions.add("unclear_author")
                 continue
