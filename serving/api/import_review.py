@@ -138,13 +138,13 @@ class ProfileDifference:
 
 
 async def build_review(services: Services, upload: StoredUpload, *, is_all_read: bool) -> UploadReview:
-    """Review the finished files of an upload against the present state of its owner's twin.
+    """Review the stored files of an upload against the present state of its owner's twin.
 
     Only if its text `is_all_read` does the review say which files added nothing.
     """
     person = upload.person
     twin = services.twin(upload.person)
-    files = {file.sha256: file for file in upload.files if file.state == "ingested"}
+    files = {file.sha256: file for file in upload.files if file.is_journaled and file.state != "failed"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
     replacements = await list_replacements(services, person, files.keys())
     replacing = {link.newer for link in replacements if link.state == "replaced" and link.removed}
