@@ -127,7 +127,7 @@ export async function createSources(me, open, onChange, signal) {
  */
 function describeState(uploads, connections) {
   const files = uploads.flatMap((upload) => upload.files);
-  if (uploads.some(({ reading }) => reading === "paused")) return "waits for you";
+  if (uploads.some(({ reading }) => reading === "paused")) return "waiting for you";
   if (uploads.some(({ done }) => !done)) return "still reading";
   if (files.some(({ needs_answer }) => needs_answer)) return "needs an answer";
   return connections.some(({ reason }) => reason) && "has a problem";
