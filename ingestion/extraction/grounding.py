@@ -103,6 +103,11 @@ class TextStructure:
         self.text = text
         self.privacy = PrivacyFilter(text)
 
+    def scan(self) -> None:
+        """Compute the sentences and private parts now. Blocks, for seconds if the text is a long diary."""
+        _ = self._sentences
+        self.privacy.scan()
+
     @cached_property
     def offsets(self) -> ByteOffsets:
         """The mapping from character positions to UTF-8 byte offsets."""

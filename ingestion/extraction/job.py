@@ -5,13 +5,12 @@ import logging
 import traceback
 from collections import defaultdict
 from collections.abc import Generator, Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
 
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ByteRange, overlap
-from ingestion.extraction.llm import extract_batches
+from ingestion.extraction.llm import IMPORT_THREAD, extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from ingestion.extraction.spans import CharSpan
 from parley.errors import ServerError
@@ -26,8 +25,6 @@ from parley.text.foods import mentions_allergy, translate_food
 from parley.text.tables import find_section
 
 log = logging.getLogger(__name__)
-
-_IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")  # Parallel batches would take all of asyncio's threads.
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
@@ -99,7 +96,7 @@ async def _extract_with_llm(
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
     """Find the plainly stated allergies with the offline rules. If those have a bug, none are returned."""
     loop = asyncio.get_running_loop()
-    thread = _IMPORT_THREAD if any(text.is_imported for text in texts) else None
+    thread = IMPORT_THREAD if any(text.is_imported for text in texts) else None
     with _isolate_bugs():
         found = await loop.run_in_executor(thread, find_plain_allergies, _blank_repeated_documents(texts), author)
         return _assign_to_parts(found, texts)

@@ -3,6 +3,7 @@
 import asyncio
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -35,6 +36,8 @@ MAX_BATCH_CHARS = 25_000
 """At three times the statements of a usual chat, the answer still fits the default limit of 8,000 tokens."""
 PARALLEL_BATCHES = 8
 """For one person. It is a quarter of an endpoint's initial concurrency, which leaves room for chats and rooms."""
+IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")
+"""Scans imported text. Parallel batches would take all of asyncio's threads."""
 _MAX_FRAGMENT_CHARS = 60
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
@@ -55,6 +58,9 @@ async def extract_batches(
 
     async def read(segments: list[Segment]) -> list[GroundedBatch]:
         async with slots:
+            for structure in {segment.parent.structure for segment in segments}:
+                if len(structure.text) > MAX_BATCH_CHARS:  # On the event loop, it would hold up everybody's rooms.
+                    await asyncio.wrap_future(IMPORT_THREAD.submit(structure.scan))
             return await _read_batch(model, author, known, segments)
 
     results = await finish_all(map(read, _build_batches(texts)))

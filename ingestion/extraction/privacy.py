@@ -34,6 +34,11 @@ class PrivacyFilter:
             return statement
         return statement.make_private(confidential=overlaps(self._confidential_spans, start, end))
 
+    def scan(self) -> None:
+        """Find the private parts now, instead of on first use."""
+        if self._private:
+            _ = self._confidential_spans
+
     @cached_property
     def _private(self) -> list[CharSpan]:
         """The character ranges with a sensitive topic or a credential, or under a request for secrecy."""
