@@ -104,11 +104,11 @@ class ProfileEditor:
             events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
             await self._memory.commit(events, transaction)
 
-    async def list_questions(self, closings: Sequence[datetime] = ()) -> list[Question]:
+    async def list_questions(self, closed_at: datetime | None = None) -> list[Question]:
         """List what the twin asks its person about unread text and, once no import is running, about links.
 
         Args:
-            closings: When the rooms closed whose results are provisional because of the person's unread text.
+            closed_at: When the latest room closed whose result is provisional because of the person's unread text.
         """
         profile = await self._memory.profile()
         reading = await self._memory.check_reading()
@@ -116,7 +116,7 @@ class ProfileEditor:
         if about_links and await self._dependencies.is_importing(self._uid):
             about_links = []
 
-        holds_up_decision = not all(map(self._fold.state.unread.is_answered_since, closings))
+        holds_up_decision = closed_at is not None and not self._fold.state.unread.is_answered_since(closed_at)
         return [*ask_about_unread(profile, reading.unread, holds_up_decision=holds_up_decision), *about_links]
 
     async def answer_changes(self, question: str, answer: str) -> None:

@@ -145,10 +145,10 @@ async def query_rooms(journal: PostgresJournal, query: RoomQuery, **parameters: 
     return await load_listed_rooms(journal, await journal.find_rooms(query, **parameters))
 
 
-async def list_unconfirmed_closings(journal: PostgresJournal, person: str, now: datetime) -> list[datetime]:
-    """List when those decisions ahead were made that are provisional because the person had unread text."""
-    rooms = await query_rooms(journal, "unconfirmed_rooms", person=person, now=now)
-    return [room.evidence_at for room in rooms if room.summary.provisional]
+async def find_unconfirmed_closing(journal: PostgresJournal, person: str, now: datetime) -> datetime | None:
+    """Return when the latest decision was made that lies ahead and is provisional for the person's unread text."""
+    rooms = await query_rooms(journal, "latest_unconfirmed_room", person=person, now=now)
+    return rooms[0].evidence_at if rooms else None
 
 
 async def read_config(journal: Journal, stream: str) -> RoomConfig | None:

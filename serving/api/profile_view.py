@@ -34,7 +34,7 @@ from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
 from serving.api.schema import Schema
 from serving.composition import Adapters
-from serving.room_index import list_unconfirmed_closings
+from serving.room_index import find_unconfirmed_closing
 from serving.services import Services
 
 PROJECT_DESCRIPTION = "The ID of the only project in which it holds. Allergies, diets and access needs hold in all."
@@ -228,8 +228,8 @@ def present_entry(
 
 async def list_twin_questions(services: Services, person: str) -> list[Question]:
     """List what a twin asks its person about their profile, with a confirmation of limits that a decision awaits."""
-    closings = await list_unconfirmed_closings(services.adapters.journal, person, services.adapters.clock.now())
-    return await services.twin(person).call(ProfileEditor.list_questions, closings)
+    closed_at = await find_unconfirmed_closing(services.adapters.journal, person, services.adapters.clock.now())
+    return await services.twin(person).call(ProfileEditor.list_questions, closed_at)
 
 
 async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:
