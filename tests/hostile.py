@@ -43,6 +43,7 @@ _OUTLOOK_CALENDAR = (
     b"Audit,6/16/2026,9:00:00 AM,6/16/2026,5:00:00 PM,False,2\n"
 )
 SAMPLES: tuple[tuple[str, bytes], ...] = (
+    ("memories.json", b'[{"conversations_memory": "Ana likes sailing.", "project_memories": {}, "account_uuid": "1"}]'),
     *((name, _WRITERS[name](_ENTRIES).encode()) for name in _WRITTEN),
     ("letter.pdf", pdf(["I love ramen.", "I hate fog, and I always will."])),
     ("home.ics", calendar(google.SERIES, google.MOVED, "SUMMARY:Trip\nDTSTART;VALUE=DATE:20260612")),

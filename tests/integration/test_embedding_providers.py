@@ -44,12 +44,12 @@ async def test_embeddings_adapt_to_a_refusal(is_refused: Callable[[Json], bool],
     async def respond(request: web.BaseRequest) -> web.Response:
         if is_refused(body := await request.json()):
             return web.json_response({"error": error}, status=status, headers={"x-should-retry": "false"})
-        rows = [[text.count("a"), text.count("b")] for text in body["input"]]
+        rows = [[text.count("y"), text.count("z")] for text in body["input"]]
         return web.json_response({"data": [{"index": at, "embedding": row} for at, row in enumerate(rows)]})
 
     async with RawTestServer(respond) as server:
         embedder = OpenAIEmbedder(str(server.make_url("/")), None, "some-model", 2)
-        short, long = await embedder.embed(["a", "a" * 250 + "b" * 250])
+        short, long = await embedder.embed(["y", "y" * 250 + "z" * 250])
         await embedder.close()
     assert short == [1, 0]
     assert long == pytest.approx([0.5**0.5] * 2)
