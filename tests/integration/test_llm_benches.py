@@ -19,7 +19,7 @@ from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 
 
 def build_request() -> dict[str, Any]:
-    return {"model": "any", "messages": [{"role": "user", "content": "Hi"}]}
+    return {"model": "any", "messages": [{"role": "user", "content": "Hello"}]}
 
 
 def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
