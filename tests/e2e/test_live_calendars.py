@@ -130,8 +130,8 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
     first = read(client.http, export)
     wait_for(lambda: read() == own | first, "the decision is written", 40)
     team.send(room, "PUT", f"votes/{team.ana}", option=LATE, reopen=True)
+    wait_for(lambda: read(client.http, export) != first, "the room, which waits for the calendar's import, has closed")
     moved = read(client.http, export)
-    assert moved != first
     assert moved.keys() == first.keys()
     connect("/ana/home/", write_back=True)
     wait_for(lambda: read() == own | moved, "it is moved", 40)
