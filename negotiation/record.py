@@ -49,7 +49,7 @@ _OUTCOMES: dict[Outcome, str] = {
     "decided_by_few": "Decided by fewer than half",
     "tied": "Chosen at random after a tie",
     "no_opinion": "Nothing was decided: nobody has given an opinion on this yet",
-    "no_candidates": "Nothing was decided: there was nothing to decide between",
+    "no_candidates": "Nothing was decided: no workable option was found",
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
     "none_acceptable": "Nothing was decided: none of these options will do",
     "no_quorum": "Nothing was decided: too few ballots came in",
@@ -67,12 +67,12 @@ _LLM_FAILURES: dict[LlmFailure, str] = {
     "failed": "The LLM refused a part of this count, or its answer was unusable.",
 }
 _PENDING: dict[PendingReason, str] = {
-    "limit": "It may not be possible for somebody.",
+    "limit": "Some details are still to be confirmed.",
     "import": "Some files or messages had not been read at the time of the count.",
-    "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
+    "unrated": "Not everybody's preferences could be taken into account.",
     "unchecked": "Not all of the plan could be checked for everybody.",
     "absent": "No twin has checked it for {people}.",
-    "unread": "Somebody has yet to confirm their limits on food and places.",
+    "unread": "Some files or messages were not read, so it has not been fully checked.",
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
@@ -326,7 +326,7 @@ class _Writer:
         yield from self._cite_context("unknown")
 
         if result.best_guess and not self._is_open:
-            yield "Twins had to guess, and people's own answers could change the result."
+            yield "Some preferences were estimated, so people's own votes could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
         yield self._suggest_repair(sealed) or ("" if result.winner else self._suggest_next_step())
@@ -395,7 +395,7 @@ class _Writer:
         if _is_refusal(winner, asked) and not result.ruled_out and not self._cite_context("violated"):
             return "" if any(part.reason == "past" for part in result.ineligible) else "There is no majority for it."
         if all(ineligible & {("", rival.id), *rival.parts} for rival in rivals):
-            return "It is the only option that nobody ruled out." if result.ruled_out and not rivals else ""
+            return "It is the only option left." if result.ruled_out and not rivals else ""
         if all(_is_refusal(rival, asked) for rival in rivals):
             return "On balance, the ballots are for it."
         return _PLAIN_RULES.get(self._config.rule) or describe_win(self._config.rule)
@@ -460,7 +460,7 @@ class _Writer:
         reasons = {
             "Over budget": [candidate.label for candidate in self._asked.list_over_budget()],
             "Already past": [part.label for part in result.ineligible if part.reason == "past"],
-            "Not possible for somebody": [] if result.accepted or self._asked.plan else result.ruled_out,
+            "Ruled out": [] if result.accepted or self._asked.plan else result.ruled_out,
             "Refused by most who have a view": [part.label for part in result.ineligible if part.reason == "refused"],
             "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }

@@ -42,12 +42,12 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
     group = "--with cli-ana --with cli-ben"
     decided = parley(f"decide 'Dinner: satay or pizza?' {group}")
     assert decided.startswith("Decided: pizza.\n2 ballots were counted")
-    assert "\nRejected alternatives\n- Not possible for somebody: satay.\n" in decided
+    assert "\nRejected alternatives\n- Ruled out: satay.\n" in decided
     assert "peanut" not in decided
 
     parley("chat cli-ben 'I love Thai food.'")
     provisional = parley(f"decide Dinner? --option satay --option 'Thai food' {group}")
     assert provisional.startswith("Provisional: Thai food.\n")
-    assert "Open points\n- It may not be possible" in provisional
+    assert "Open points\n- Some details are still to be confirmed" in provisional
     assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")

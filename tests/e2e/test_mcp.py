@@ -187,7 +187,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
         own, public = [await call_tool(caller, "get_room", room_id=room) for caller in (ana, planner)]
     assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
     assert own["votes"] == [f"12 June: {client.api.get_room(room).people.names[team.ana]} no"]
-    assert "Not possible for somebody: 12 June." in str(public["record"])
+    assert "Ruled out: 12 June." in str(public["record"])
     assert not {"ballot", "votes"} & public.keys()
     assert "hearing" not in str(public)
 

@@ -139,7 +139,7 @@ def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]
     assert state["result"]["outcome"] == "all_vetoed"
     assert get_winner(state) is None
     assert list_vetoes(client, state) == {(cast["ben"], "Grilled fish")}
-    assert "Not possible for somebody: Grilled fish." in str(state["record"])
+    assert "Ruled out: Grilled fish." in str(state["record"])
 
 
 def test_empty_twin_is_neutral(client: ApiClient, cast: dict[str, str]) -> None:

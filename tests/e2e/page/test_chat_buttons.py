@@ -73,7 +73,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.press("Continue")
     tab.press("Ask the group")
     tab.unfold("Why?")
-    tab.expect_text("Not possible for somebody: walnut salad")
+    tab.expect_text("Ruled out: walnut salad")
     tab.follow("My twin")
     tab.follow("Chat")
     use("Explain a result", "Explain", gives="ruled out")

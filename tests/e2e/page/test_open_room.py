@@ -79,7 +79,7 @@ def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, cl
     expect(tab.page.get_by_role("row", name="Apples")).to_contain_text("1 yes")
     expect(tab.page.get_by_role("row", name="Prawns")).not_to_contain_text("1 no")
     tab.unfold("Why?")
-    tab.expect_text("Not possible for somebody: prawns")
+    tab.expect_text("Ruled out: prawns")
 
 
 def test_the_organiser_accepts_the_best_attended_time_and_reopens(

@@ -116,7 +116,7 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     record = await decide(room)
     assert (record.written_by, record.headline) == ("mediator", "Provisional: lake.")
     assert {section.name: list(section.lines) for section in record.sections} == EXPLANATION | {
-        "open_points": ["It may not be possible for somebody."]
+        "open_points": ["Some details are still to be confirmed."]
     }
 
 
@@ -139,7 +139,7 @@ async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
     room.ana.rules_out = frozenset({"hill"})
     room.cara.rules_out = frozenset({"lake"})
     assert [section.lines for section in (await decide(room)).sections] == [
-        ("Not possible for somebody: hill and lake.",),
+        ("Ruled out: hill and lake.",),
         ("The organiser can offer other options.",),
     ]
 

@@ -54,7 +54,7 @@ async def test_lists_veto_of_candidate_outside_pool() -> None:
         ScriptedTwin("ana", rules_out=frozenset(["f07"])), ScriptedTwin("ben", {"f07": 5})
     ).run()
     assert [(veto.person, veto.option) for veto in result.tally.vetoes] == [("ana", "f07")]
-    assert "Not possible for somebody: f07." in read_record(await harness.events())
+    assert "Ruled out: f07." in read_record(await harness.events())
 
 
 async def test_tie_break_is_seeded_and_reported() -> None:

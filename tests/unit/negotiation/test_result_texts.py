@@ -31,13 +31,13 @@ CASES = {
         ("yy-", "yny", "~yy"),
         diary=ALLERGY,
         leading="Pizza leads. Waiting for 1 more person. | Pizza | It came first when the two best rated options were"
-        " compared. | Ana and Ben voted for pizza. | Not possible for somebody: satay. | Assumed: the best-"
+        " compared. | Ana and Ben voted for pizza. | Ruled out: satay. | Assumed: the best-"
         "liked option wins.",
         public="Decided: pizza. | Pizza | It came first when the two best rated options were compared. | Ana and Ben"
-        " voted for pizza. | Cem can accept pizza if need be. | Not possible for somebody: satay. | Assumed: "
+        " voted for pizza. | Cem can accept pizza if need be. | Ruled out: satay. | Assumed: "
         "the best-liked option wins.",
-        secret="Decided: pizza. | Pizza | It came first when the two best rated options were compared. | Not "
-        "possible for somebody: satay. | Assumed: the best-liked option wins.",
+        secret="Decided: pizza. | Pizza | It came first when the two best rated options were compared. | Ruled out"
+        ": satay. | Assumed: the best-liked option wins.",
     ),
     "outvoted": Case(
         [ask("colour", "green", "white")],
@@ -53,23 +53,23 @@ CASES = {
         ("y~", "y~", "ny"),
         leading="22 January 2031 leads. Waiting for 1 more person. | 22 January 2031 | It came first when the two "
         "best rated options were compared. | Ana and Ben voted for 22 January 2031.",
-        public="Decided: 23 January 2031. | 23 January 2031 | It is the only option that nobody ruled out. | Cem "
-        "voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 if need be. | Not possible for "
-        "somebody: 22 January 2031.",
-        secret="Decided: 23 January 2031. | 23 January 2031 | It is the only option that nobody ruled out. | Not "
-        "possible for somebody: 22 January 2031.",
+        public="Decided: 23 January 2031. | 23 January 2031 | It is the only option left. | Cem "
+        "voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 if need be. | Ruled out"
+        ": 22 January 2031.",
+        secret="Decided: 23 January 2031. | 23 January 2031 | It is the only option left. | Ruled out"
+        ": 22 January 2031.",
     ),
     "best attended": Case(
         [DAYS],
         ("y~", "yn", "ny"),
-        leading="22 January 2031 leads. Waiting for 1 more person. | 22 January 2031 | It is the only option that "
-        "nobody ruled out. | Ana and Ben voted for 22 January 2031. | Not possible for somebody: 23 January "
+        leading="22 January 2031 leads. Waiting for 1 more person. | 22 January 2031 | It is the only option left"
+        ". | Ana and Ben voted for 22 January 2031. | Ruled out: 23 January "
         "2031.",
-        public="Nothing was decided: there is no option that everybody can accept. | Not possible for somebody: 22 "
+        public="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 "
         "January 2031 and 23 January 2031. | Best attended: 22 January 2031 (without Cem); 23 January 2031 "
         "(without Ben). | The organiser can accept one of these, or offer other times. Nobody who cannot come"
         " will be booked.",
-        secret="Nothing was decided: there is no option that everybody can accept. | Not possible for somebody: 22 "
+        secret="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 "
         "January 2031 and 23 January 2031. | Best attended: 22 January 2031 (not everybody can come); 23 "
         "January 2031 (not everybody can come). | The organiser can accept one of these, or offer other "
         "times. Nobody who cannot come will be booked.",
@@ -78,24 +78,24 @@ CASES = {
         [ask("day", "22 January 2020", "23 January 2031", kind="day")],
         ("yn", "yn", "yy"),
         leading="So far, none of these options will do. Waiting for 1 more person. | Already past: 22 January 2020. |"
-        " Not possible for somebody: 23 January 2031. | The organiser can offer other options.",
-        public="Nothing was decided: none of these options will do. | Already past: 22 January 2020. | Not possible "
-        "for somebody: 23 January 2031. | The organiser can offer other options.",
-        secret="Nothing was decided: none of these options will do. | Already past: 22 January 2020. | Not possible "
-        "for somebody: 23 January 2031. | The organiser can offer other options.",
+        " Ruled out: 23 January 2031. | The organiser can offer other options.",
+        public="Nothing was decided: none of these options will do. | Already past: 22 January 2020. | Ruled out"
+        ": 23 January 2031. | The organiser can offer other options.",
+        secret="Nothing was decided: none of these options will do. | Already past: 22 January 2020. | Ruled out"
+        ": 23 January 2031. | The organiser can offer other options.",
     ),
     "set": Case(
         [ask("snacks", "crisps", "olives", "peanuts", kind="subset", personal=True)],
         ("yn-", "yyy", "yyy"),
         diary=ALLERGY,
         leading="Crisps leads. Waiting for 1 more person. | Crisps | Optional, for those who want it: olives. | Each "
-        "item was voted on separately. | Ana and Ben voted for crisps. | Not possible for somebody: peanuts. "
+        "item was voted on separately. | Ana and Ben voted for crisps. | Ruled out: peanuts. "
         "| Assumed: the best-liked options win.",
         public="Decided: crisps. | Crisps | Optional, for those who want it: olives. | Each item was voted on "
-        "separately. | Ana, Ben and Cem voted for crisps. | Not possible for somebody: peanuts. | Assumed: "
+        "separately. | Ana, Ben and Cem voted for crisps. | Ruled out: peanuts. | Assumed: "
         "the best-liked options win.",
         secret="Decided: crisps. | Crisps | Optional, for those who want it: olives. | Each item was voted on "
-        "separately. | Not possible for somebody: peanuts. | Assumed: the best-liked options win.",
+        "separately. | Ruled out: peanuts. | Assumed: the best-liked options win.",
     ),
     "tasks": Case(
         [ask(name, kind="assignment") for name in ("gutters", "lawn", "fence")],
@@ -135,14 +135,14 @@ CASES = {
         diary=ALLERGY,
         leading="In the lead: 23 January 2031 · sushi. Waiting for 1 more person. | Day: 23 January 2031 | Food: "
         "sushi | It came first when the two best rated options were compared. | Ana voted for 23 January "
-        "2031. | Ana and Ben voted for sushi. | Ben can accept 23 January 2031 if need be. | Not possible for"
-        " somebody: 22 January 2031 and satay. | Assumed: the best-liked option wins.",
+        "2031. | Ana and Ben voted for sushi. | Ben can accept 23 January 2031 if need be. | Ruled out"
+        ": 22 January 2031 and satay. | Assumed: the best-liked option wins.",
         public="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It came first when the two "
         "best rated options were compared. | Ana and Cem voted for 23 January 2031. | Ana, Ben and Cem voted "
-        "for sushi. | Ben can accept 23 January 2031 if need be. | Not possible for somebody: 22 January 2031"
+        "for sushi. | Ben can accept 23 January 2031 if need be. | Ruled out: 22 January 2031"
         " and satay. | Assumed: the best-liked option wins.",
         secret="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It came first when the two "
-        "best rated options were compared. | Not possible for somebody: 22 January 2031 and satay. | Assumed:"
+        "best rated options were compared. | Ruled out: 22 January 2031 and satay. | Assumed:"
         " the best-liked option wins.",
     ),
 }

@@ -20,7 +20,7 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
     assert not state.conversation
     assert list_ruled_out(state) == ["Peanut curry"]
     assert {total.mean_score for total in state.totals} == {None}
-    assert "Not possible for somebody: Peanut curry." in str(state.record.sections)
+    assert "Ruled out: Peanut curry." in str(state.record.sections)
     assert "Ana" not in str(state.record.sections)
 
 

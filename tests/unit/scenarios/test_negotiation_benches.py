@@ -28,6 +28,6 @@ async def test_result_ignores_file_order_and_appointment_title() -> None:
     files = dict(FILES["ana"])
     public = files["calendar.ics"].replace(b"PRIVATE", b"PUBLIC").replace(b"Oncology with Dr. Vexmoor", b"Tennis")
     result = await room(files)
-    assert "Not possible for somebody" in str(result[1])
+    assert "Ruled out" in str(result[1])
     assert await room(dict(reversed(files.items()))) == result
     assert (await room(files | {"calendar.ics": public}))[1:] == result[1:]
