@@ -35,7 +35,7 @@ def __dir__() -> list[str]:
 def _require_library_packages() -> None:
     """Raise `ImportError` if the library's packages are not installed, or if another module hides one of them."""
     installation = Path(__file__).resolve().parents[1]
-    if not (installation / "scenarios" / "library.py").exists():
+    if not (installation / "scenarios" / "library").exists():
         raise ImportError(
             "Only Parley's HTTP client is installed: `from parley.client import Client`. "
             "For Twin and decide, uninstall parley-client, and run `pip install .` in a clone of Parley."

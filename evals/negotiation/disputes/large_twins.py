@@ -22,7 +22,7 @@ from evals.negotiation.judging import load_patient_settings, open_writer_and_jud
 from evals.negotiation.scoring import Result
 from parley.profile.entries import Statement
 from scenarios.library import Decision, Twin, decide
-from scenarios.library_runtime import run_blocking
+from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import build_profile_event
 

@@ -15,7 +15,7 @@ from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.llm.set_aside import SiftingModel, require_texts
 from parley.ports import ChatMessage
 from parley.system.concurrency import bind_variable
-from scenarios.library_runtime import VolatileSetAside
+from scenarios.library.runtime import VolatileSetAside
 
 BAD = "I gave evidence about the assault."
 REFUSAL = LlmRefusal("Refused.")

@@ -11,7 +11,7 @@ from parley import Twin, decide
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
 from scenarios.demo.story import CATALOGUE
-from scenarios.library_runtime import run_blocking
+from scenarios.library.runtime import run_blocking
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")  # Its own tests expect that warning.
 

@@ -1,57 +1,32 @@
-"""Parley as a library: make a `Twin` for each person, and let them `decide`. See docs/how-to/use-the-library.md.
-
-The product's twin and room run in this process, on stores in memory, with the LLM and the clock of the settings.
-Calls block. Users import these names from `parley`.
-"""
+"""The library's twin: what a script can do for one person."""
 
 import inspect
 import re
 import warnings
-from collections.abc import Generator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from statistics import mode
-from textwrap import indent
 from typing import override
-
-from pydantic import ValidationError
 
 from actors.chat.confirmation import USE_THE_FORM
 from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
 from actors.profile.link_review import EntryLink, list_links
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
-from negotiation.audit import AuditedParticipant
-from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import RoomJournal
-from negotiation.mediator_llm import build_mediator
 from negotiation.names import quote_unsafe_name
-from negotiation.parsing.job import build_parser
-from negotiation.record import build_record, format_markdown
-from negotiation.room import Room
-from negotiation.rules.registry import load_rule
-from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, Visibility
 from parley.chat import Receipt, append_receipts
-from parley.errors import LlmError, RequestError
-from parley.identity import UID_PATTERN, derive_id, new_transaction
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.errors import LlmError
+from parley.identity import UID_PATTERN, derive_id
 from parley.people import Person
 from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
-from parley.rooms.ballots import Rating
-from parley.rooms.config import RoomConfig
-from parley.rooms.question import format_option
 from parley.settings import Settings, load_settings
-from scenarios.library_runtime import cache_responses, load_models, run_blocking
+from scenarios.library.problems import explain_bad_input, warn
+from scenarios.library.runtime import load_models, run_blocking
 from scenarios.volatile_import import ParsedFile, parse_upload
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from scenarios.volatile_twin import PROJECT, VolatileTwin
-
-__all__ = ["Answer", "Decision", "Twin", "decide"]
+from scenarios.volatile_twin import VolatileTwin
 
 _FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "Without an LLM, a twin understands only plain sentences, such as “I love pizza” and “What do I like?”"
@@ -95,34 +70,6 @@ class Answer:
         return append_receipts(self.text, (receipt.text for receipt in self.receipts))
 
 
-@dataclass(frozen=True, repr=False)
-class Decision:
-    """What a room decided. It prints as its debate and its record.
-
-    Attributes:
-        winner: The label of the winning option, or None if there is none. The record says how firm it is.
-        debate: What the twins said, as plain text.
-        record: The decision, its reasons and what was rejected, as Markdown.
-        ratings: The sealed ballots, which no participant sees: by name and option, a score from 0 to 5, or None if
-            the twin does not know. A veto is 0.
-        history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
-    """
-
-    winner: str | None
-    debate: str
-    record: str
-    ratings: dict[str, dict[str, float | None]]
-    history: RoomHistory
-
-    @override
-    def __repr__(self) -> str:
-        return f"{self.debate}\n\n{self.record}".strip()
-
-    def _repr_markdown_(self) -> str:
-        """Return what Jupyter shows. The debate is a code block, so that it can add no markup."""
-        return f"{indent(self.debate, '    ')}\n\n{self.record}"
-
-
 class Twin:
     """One person's twin. It prints as what it knows, and who may hear that.
 
@@ -150,7 +97,7 @@ class Twin:
     ) -> None:
         if not isinstance(name, str) or quote_unsafe_name(name) != name.strip():
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
-        with _explain_bad_input():
+        with explain_bad_input():
             person = Person(uid=_derive_uid(name), name=name, aliases=aliases, timezone=timezone)
 
         self.name = person.name
@@ -183,11 +130,11 @@ class Twin:
 
         cautions = run_blocking(self._import_files(files))
         for caution in sorted(cautions):
-            _warn(f"{self.name}: {_CAUTIONS[caution]}")
+            warn(f"{self.name}: {_CAUTIONS[caution]}")
         if self.profile.has_unread:
             self._warn_of_unread()
         elif files and not (self.core.model or self.profile.current or self.profile.busy):
-            _warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
+            warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
 
     def ask(self, message: str) -> Answer:
         """Chat with the twin as its person. It remembers the conversation, and records what a message states.
@@ -273,7 +220,7 @@ class Twin:
 
     def _warn_of_unread(self) -> None:
         """Warn that the twin may lack a limit, and say how to settle that."""
-        _warn(f"{self.name}'s twin did not understand all of their text. {_HOW_TO_CONFIRM}")
+        warn(f"{self.name}'s twin did not understand all of their text. {_HOW_TO_CONFIRM}")
 
     def _parse_source(self, source: str | Path) -> list[ParsedFile]:
         """Parse a text, a file or the files of a folder."""
@@ -302,7 +249,7 @@ class Twin:
 
     def _parse_folder(self, folder: Path) -> list[ParsedFile]:
         """Parse the files below a folder, and warn of each unreadable one. Raise `ValueError` if it has no files."""
-        listed = list_files(folder, lambda path, error: _warn(f"Skipped {path}: {error.strerror}."))
+        listed = list_files(folder, lambda path, error: warn(f"Skipped {path}: {error.strerror}."))
         if not listed:
             raise ValueError(f"The folder {folder} has no files.")
 
@@ -312,12 +259,12 @@ class Twin:
             try:
                 files.append(self._parse_file(name, path.read_bytes()))
             except ValueError as error:
-                _warn(f"Skipped a file in {folder}: {error}")
+                warn(f"Skipped a file in {folder}: {error}")
         return files
 
     def _parse_file(self, name: str, data: bytes) -> ParsedFile:
         """Parse a file's content, or raise `ValueError` with advice."""
-        with _explain_bad_input():
+        with explain_bad_input():
             return parse_upload(
                 self.core.person, name, data, self.core.clock.now(), has_llm=self.core.model is not None
             )
@@ -328,7 +275,7 @@ class Twin:
         speakers = DocumentAuthorship(document, upload).speakers
         if speakers.needs_answer:
             names = ", ".join(sorted(speakers.names))
-            _warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
+            warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
 
     async def _import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
         """Read files into the profile, and return the extractor's cautions."""
@@ -338,138 +285,6 @@ class Twin:
         await twin.editor.refresh_values()
         await twin.memory.observe([])
         return cautions
-
-
-def decide(
-    question: str,
-    twins: Sequence[Twin],
-    *,
-    options: Sequence[str] = (),
-    context: str = "",
-    rule: str = "star",
-    seed: int = 0,
-) -> Decision:
-    """Let twins debate a question and vote. Nobody is asked in person, and no twin remembers or books the result.
-
-    Args:
-        question: In plain words. Its times are in the time zone of most twins.
-        twins: From 1 to 200, with different names.
-        options: What to choose from. By default, those that the question names, or else what the twins propose.
-        context: What the whole group knows about the situation. Only an LLM reads it.
-        rule: The name of a voting rule, or the import path of your own.
-        seed: Breaks ties. It does not make an LLM repeat its answers.
-
-    Raises:
-        TypeError: `twins` is not a list of twins, or `options` is one string.
-        ValueError: The request is invalid, or the twins were made with different settings.
-        LlmError: The LLM was unavailable, or could not read the question.
-    """
-    _check_twins(twins)
-    if isinstance(options, str):
-        raise TypeError('Give the options as a list: options=["satay", "pizza"].')
-    load_rule(rule)  # An unknown rule fails here, before any LLM is asked.
-
-    with _explain_bad_input():
-        choices = [OptionRequest(label=label) for label in options or ()]
-        request = RoomRequest(
-            project=PROJECT.id,
-            question=question,
-            participants=[twin.core.person.uid for twin in twins],
-            issues=[IssueRequest(name="choice", options=choices)] if choices else [],
-            rule=rule,
-            seed=seed,
-        )
-        config = run_blocking(_configure_room(request, twins, context))
-        history = run_blocking(_hold_room(config, twins))
-        return _build_decision(history)
-
-
-def _check_twins(twins: Sequence[Twin]) -> None:
-    """Raise `TypeError` or `ValueError` unless there are twins, with distinct names and equal settings."""
-    if not (isinstance(twins, Sequence) and all(isinstance(twin, Twin) for twin in twins)):
-        raise TypeError("Give the twins as a list: decide(question, [ana, ben]).")
-    if len({twin.settings for twin in twins}) != 1:
-        raise ValueError("Give at least one twin, and make all of them with the same settings.")
-    if len({twin.core.person.uid for twin in twins}) < len(twins):
-        raise ValueError("Give each twin once, and each a name of its own.")
-
-
-async def _configure_room(request: RoomRequest, twins: Sequence[Twin], context: str) -> RoomConfig:
-    """Read the question into issues and options, and return the configuration of a new room for it."""
-    settings = twins[0].settings
-    people = [twin.core.person for twin in twins]
-    environment = RoomEnvironment(
-        room=new_transaction(),
-        names={person.uid: person.name for person in people},
-        asked_at=settings.clock.now(),
-        timezone=mode(person.timezone for person in people),
-        context=[context] if context else [],
-        description=context,
-        answer_s=settings.room.answer_s,
-        deadline_s=LLM_DEADLINE_S,
-        model=settings.llm.name if settings.llm else None,
-    )
-
-    parser = build_parser(twins[0].core.model)
-    parsed = await parser.parse(make_parse_request(request, environment))
-    return build_room_config(request, environment, parsed).replace(paired_draws=True)
-
-
-async def _hold_room(config: RoomConfig, twins: Sequence[Twin]) -> RoomHistory:
-    """Let the twins debate and vote in a room in memory, and return its history.
-
-    Raises `LlmError` if the LLM became unavailable, and warns if it gave an unusable answer.
-    """
-    room_id = config.proposal.room
-    clock = twins[0].settings.clock
-    leases = VolatileLeases()
-    journal = RoomJournal(room_id, VolatileJournal(clock, leases), leases, clock, owner="library")
-    participants = {twin.core.person.uid: AuditedParticipant(twin.core.twin, twin.core.journal) for twin in twins}
-    mediator = build_mediator(twins[0].core.model)
-
-    with cache_responses(room_id):
-        result = await Room(config, participants, journal, mediator=mediator).run()
-
-    if result.llm_failure == "unavailable":
-        raise LlmError("The LLM became unavailable during the debate. Test it with: parley doctor")
-    if result.llm_failure:
-        _warn("The LLM gave an unusable answer, so the decision may lack a position, a ballot or the mediator's text.")
-    return journal.history
-
-
-def _build_decision(history: RoomHistory) -> Decision:
-    """Present a finished room as a member of its project reads it, and add the sealed ballots."""
-    reader = Reader(insider=True)
-    issues = history.get_config().proposal.issues
-    result = history.current.result
-    messages = Visibility(history, reader).list_messages()
-
-    return Decision(
-        winner=format_option(result.winner, issues) if result and result.winner else None,
-        debate="\n".join(message.describe() for message in messages),
-        record=format_markdown(build_record(history, reader)),
-        ratings=_collect_ratings(history),
-        history=history,
-    )
-
-
-def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]:
-    """Return the scores on the counted ballots, by the person's name and the option's label."""
-    question = history.get_config().proposal
-    labels = {option.id: format_option(option, question.issues) for option in history.current.options}
-
-    ratings: dict[str, dict[str, float | None]] = {}
-    for person, ballot in history.current.counted.items():
-        name = question.get_name(person)
-        ratings[name] = {labels[rating.option]: _get_score(rating) for rating in ballot.ratings}
-    return ratings
-
-
-def _get_score(rating: Rating) -> float | None:
-    """Return a rating's score: 0 for a veto, and None if the twin does not know."""
-    if rating.veto:
-        return 0.0
-    return None if rating.basis == "unknown" else rating.score
 
 
 def _describe_profile(profile: Profile) -> list[str]:
@@ -503,31 +318,8 @@ def _derive_uid(name: str) -> str:
     return uid if re.fullmatch(UID_PATTERN, uid) else derive_id("person", uid).hex[:12]
 
 
-@contextmanager
-def _explain_bad_input() -> Generator[None]:
-    """Turn a `ValidationError` or `RequestError` from the block into a one-line `ValueError`."""
-    try:
-        yield
-    except ValidationError as error:
-        problems: list[str] = []
-        for problem in error.errors():
-            field = problem["loc"][-1] if problem["loc"] else error.title
-            problems.append(f"{field}: {problem['msg']}")
-        raise ValueError("; ".join(problems)) from error
-    except RequestError as error:
-        message = str(error)
-        if error.what_to_do:
-            message = f"{message.rstrip('.')}: {error.what_to_do}"
-        raise ValueError(message) from error
-
-
 def _omit_the_page(text: str) -> str:
     """Replace the advice that only a user of the web page could follow."""
     for advice, replacement in _WITHOUT_THE_PAGE.items():
         text = text.replace(advice, replacement)
     return text
-
-
-def _warn(message: str) -> None:
-    """Issue a warning that points at the user's own line of code."""
-    warnings.warn(message, skip_file_prefixes=(str(Path(__file__).parent),), stacklevel=2)

@@ -1,0 +1,33 @@
+"""How the library reports a problem: as one of Python's own errors, or as a warning."""
+
+import warnings
+from collections.abc import Generator
+from contextlib import contextmanager
+from pathlib import Path
+
+from pydantic import ValidationError
+
+from parley.errors import RequestError
+
+
+@contextmanager
+def explain_bad_input() -> Generator[None]:
+    """Turn a `ValidationError` or `RequestError` from the block into a one-line `ValueError`."""
+    try:
+        yield
+    except ValidationError as error:
+        problems: list[str] = []
+        for problem in error.errors():
+            field = problem["loc"][-1] if problem["loc"] else error.title
+            problems.append(f"{field}: {problem['msg']}")
+        raise ValueError("; ".join(problems)) from error
+    except RequestError as error:
+        message = str(error)
+        if error.what_to_do:
+            message = f"{message.rstrip('.')}: {error.what_to_do}"
+        raise ValueError(message) from error
+
+
+def warn(message: str) -> None:
+    """Issue a warning that points at the user's own line of code."""
+    warnings.warn(message, skip_file_prefixes=(str(Path(__file__).parent),), stacklevel=2)
