@@ -81,6 +81,12 @@ class VolatileJournal:
         self._streams: dict[str, list[StoredEvent]] = {}
         self._by_key: dict[tuple[str, str], StoredEvent] = {}
 
+    def restore(self, events: Sequence[StoredEvent]) -> None:
+        """Fill an empty journal with the events of another, each with its version, time and transaction."""
+        for stored in events:
+            self._streams.setdefault(stored.stream, []).append(stored)
+            self._by_key[stored.stream, stored.key] = stored
+
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:

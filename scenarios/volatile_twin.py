@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Any, Self, cast
@@ -15,14 +15,15 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.profile.corrections import build_correction
 from actors.profile.memories import as_stored
-from actors.profile.rereading import hide_successors
+from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
 from ingestion.events.secrecy import find_covered, list_stored_messages
 from ingestion.events.statements import is_understood
-from ingestion.events.stored_texts import StoredText, rebuild_texts
+from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
+from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import get_item_id
 from ingestion.extraction.grounding import IndexedText, Segment
 from ingestion.extraction.job import build_extractor
@@ -33,7 +34,7 @@ from parley.clock import next_timestamp
 from parley.errors import LlmError
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.events.twin import PreferenceStated
+from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
@@ -126,6 +127,7 @@ class VolatileTwin:
 
     Attributes:
         unread: The sentences that were not wholly understood. A journal keeps only that there were some.
+        spoke_at: The time of the person's last words.
     """
 
     def __init__(
@@ -141,10 +143,11 @@ class VolatileTwin:
         self.person = person
         self.clock = clock
         self.model = model
+        self.embedder = embedder
         self.journal = VolatileJournal(clock, leases)
         self._extractor = build_extractor(model)
         self.unread: list[str] = []
-        self._spoke_at: datetime | None = None
+        self.spoke_at: datetime | None = None
 
         discard = cast(Any, Discard())
         dependencies = TwinDependencies(
@@ -178,8 +181,12 @@ class VolatileTwin:
 
     def tick(self) -> datetime:
         """Return the time for the person's next words. It is after their last, even if the clock has stopped."""
-        self._spoke_at = next_timestamp(self.clock, self._spoke_at)
-        return self._spoke_at
+        self.spoke_at = next_timestamp(self.clock, self.spoke_at)
+        return self.spoke_at
+
+    async def read_events(self) -> list[StoredEvent]:
+        """Return the person's whole journal, oldest first."""
+        return await self.journal.read_all(twin_address(self.person.uid))
 
     async def append(self, events: Sequence[NewEvent]) -> None:
         """Journal events, and wait until the twin has projected them."""
@@ -194,7 +201,7 @@ class VolatileTwin:
             LlmError: Nothing was imported, or the entries are not consolidated yet. Repeat the call.
         """
         now = self.clock.now()
-        earlier = await self.journal.read_all(twin_address(self.person.uid))
+        earlier = await self.read_events()
         new_events = _build_unread_events(files)
         events = [new.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for new in new_events]
         unread_ids = _find_own_texts(events) - {str(stored.id) for stored in earlier}
@@ -202,11 +209,7 @@ class VolatileTwin:
         texts = rebuild_texts(events, unread_ids, claims)
 
         uploads = {upload.sha256: upload for _, upload in files}
-        sources: list[SourceText] = []
-        for text in texts:
-            file = list(uploads).index(text.sha256)
-            is_description = uploads[text.sha256].is_description
-            sources.append(text.source.mark_imported(now).replace(file=file, is_description=is_description))
+        sources = _list_sources(texts, uploads, now)
 
         profile = await self.twin.memory.profile()
         if self.model:
@@ -215,14 +218,7 @@ class VolatileTwin:
         else:
             extraction = await self._extractor.extract(sources, self.person, profile.current)
 
-        found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
-        for extracted in extraction.statements:
-            found[extracted.source].append(extracted)
-        for number in extraction.doubts:  # A server would ask whose words they are.
-            source = sources[number]
-            start, end = source.part or (0, len(source.text))
-            found[number].append(Segment(IndexedText(number, source), start, end).mark_unread())
-
+        found = _group_statements(extraction, sources)
         stated: list[NewEvent] = []
         unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, (), now))  # to see what was left out
         for number, text in enumerate(unblanked):
@@ -236,6 +232,50 @@ class VolatileTwin:
         await self._hide_secrets()
         return extraction.cautions | await self.consolidate()
 
+    async def read_set_aside(self) -> frozenset[Caution]:
+        """Read again the texts and messages with a passage on which the LLM failed, and return any caution.
+
+        Raises:
+            LlmError: What has been read stays. Repeat the call.
+        """
+        memory = self.twin.memory
+        cautions = await self._reread_failed_texts()
+        await memory.read_messages(list(memory.fold.state.set_aside))
+        await self._hide_secrets()
+        return cautions | await self.consolidate()
+
+    async def _reread_failed_texts(self) -> frozenset[Caution]:
+        """Extract again the parts of files that have a passage set aside, and merge that with their first reading."""
+        now = self.clock.now()
+        fold = self.twin.memory.fold
+        events = await self.read_events()
+        claims = ClaimHistory(self.person, events, now)
+        failed = StatementIndex({id: statement for id, statement in fold.statements.items() if statement.is_set_aside})
+        texts = [text for text in rebuild_texts(events, _find_own_texts(events), claims) if text.select_own(failed)]
+
+        uploads: dict[str, UploadContext] = {}
+        for file in select_events(events, DocumentImported):
+            uploads[file.sha256] = UploadContext(
+                person=self.person, sha256=file.sha256, name=file.name, size=file.size, uploaded_at=now
+            )
+        sources = _list_sources(texts, uploads, now)
+        extraction = await self._extractor.extract(sources, self.person, fold.profile.current)
+        found = _group_statements(extraction, sources)
+
+        known = StatementIndex(fold.statements)
+        changes: list[NewEvent] = []
+        for number, text in enumerate(texts):
+            statements = text.list_statements(found[number], claims)
+            added, replaced = merge_readings(text.select_own(known), statements, fold.state.corrected)
+            changes += hide_successors(statements, fold, now)
+            changes += [text.build_event(statement, uploads[text.sha256]) for statement in added]
+            if replaced:
+                key = f"retracted:reread:{replaced[0]}"
+                changes.append(build_event(self.person, key, now, Retracted(ids=tuple(replaced))))
+
+        await self.append([*changes, *claims.build_silencing_events()])
+        return extraction.cautions
+
     async def consolidate(self) -> frozenset[Caution]:
         """Have the LLM, if any, link the new entries to the others, and return any caution. Raises LlmUnavailable."""
         is_complete = await self.twin.memory.consolidate()
@@ -244,7 +284,7 @@ class VolatileTwin:
 
     async def _hide_secrets(self) -> None:
         """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
-        events = await self.journal.read_all(twin_address(self.person.uid))
+        events = await self.read_events()
         covered = find_covered(list_stored_messages(events))
         covered |= {item.revision.item for item in select_events(events, ItemImported) if item.confidential}
 
@@ -332,6 +372,28 @@ def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:
         for new in build_file_events(document, upload, load_tokenizer().offsets, deferred=True):
             by_key[new.key] = new
     return list(by_key.values())
+
+
+def _list_sources(texts: Sequence[StoredText], uploads: Mapping[str, UploadContext], now: datetime) -> list[SourceText]:
+    """Return texts as the extractor's input. `uploads` has their files by SHA-256."""
+    sources: list[SourceText] = []
+    for text in texts:
+        file = list(uploads).index(text.sha256)
+        is_description = uploads[text.sha256].is_description
+        sources.append(text.source.mark_imported(now).replace(file=file, is_description=is_description))
+    return sources
+
+
+def _group_statements(extraction: Extraction, sources: Sequence[SourceText]) -> Mapping[int, list[ExtractedStatement]]:
+    """Return the statements by the number of their source. A text whose author is in doubt counts as unread."""
+    found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
+    for extracted in extraction.statements:
+        found[extracted.source].append(extracted)
+    for number in extraction.doubts:  # A server would ask whose words they are.
+        source = sources[number]
+        start, end = source.part or (0, len(source.text))
+        found[number].append(Segment(IndexedText(number, source), start, end).mark_unread())
+    return found
 
 
 def _link_namesakes(files: Sequence[ParsedFile], earlier: Sequence[StoredEvent]) -> dict[str, str]:

@@ -23,7 +23,7 @@ from parley.rooms.ballots import Rating
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import format_option
 from scenarios.library.problems import explain_bad_input, warn
-from scenarios.library.runtime import cache_responses, run_blocking
+from scenarios.library.runtime import VolatileSetAside, build_model, cache_responses, run_blocking
 from scenarios.library.twin import Twin
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import PROJECT
@@ -127,7 +127,7 @@ async def _configure_room(request: RoomRequest, twins: Sequence[Twin], context: 
         model=settings.llm.name if settings.llm else None,
     )
 
-    parser = build_parser(twins[0].core.model)
+    parser = build_parser(build_model(settings, VolatileSetAside()))
     parsed = await parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed).replace(paired_draws=True)
 
@@ -142,7 +142,7 @@ async def _hold_room(config: RoomConfig, twins: Sequence[Twin]) -> RoomHistory:
     leases = VolatileLeases()
     journal = RoomJournal(room_id, VolatileJournal(clock, leases), leases, clock, owner="library")
     participants = {twin.core.person.uid: AuditedParticipant(twin.core.twin, twin.core.journal) for twin in twins}
-    mediator = build_mediator(twins[0].core.model)
+    mediator = build_mediator(build_model(twins[0].settings, VolatileSetAside()))
 
     with cache_responses(room_id):
         result = await Room(config, participants, journal, mediator=mediator).run()

@@ -14,7 +14,7 @@ from parley.cost import Cost
 from parley.llm.cached import CachedModel
 from parley.llm.metered import Ledger
 from parley.llm.model import ProviderModel
-from parley.llm.set_aside import SiftingModel
+from parley.llm.set_aside import SetAsideStore, SiftingModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.concurrency import bind_variable
@@ -36,19 +36,34 @@ def run_blocking[T](work: Coroutine[Any, Any, T]) -> T:
         future.cancel()
 
 
+def start_work[T](work: Coroutine[Any, Any, T]) -> asyncio.Future[T]:
+    """Start a coroutine on the library's event loop, and return a future that the caller's loop can await or cancel."""
+    return asyncio.wrap_future(asyncio.run_coroutine_threadsafe(work, _LOOP))
+
+
 @cache
-def load_models(settings: Settings) -> tuple[Embedder, ChatModel | None]:
-    """Return the embedder, and the LLM if one is configured.
+def load_embedder(settings: Settings) -> Embedder:
+    """Return the embedder, which twins with equal settings share."""
+    return CachingEmbedder(make_embedder(settings))
 
-    Twins with equal settings share both, and so the LLM's rate limits.
-    """
-    embedder = CachingEmbedder(make_embedder(settings))
+
+@cache
+def _load_provider(settings: Settings) -> ChatModel:
+    """Return the LLM's client. Twins with equal settings share it, and so its rate limits."""
+    return ProviderModel.from_settings(settings)
+
+
+def build_model(settings: Settings, refused: SetAsideStore) -> ChatModel | None:
+    """Return the LLM for one twin or room, if one is configured. Its prompts leave out the `refused` sentences."""
     if settings.llm is None:
-        return embedder, None
+        return None
+    sifting = SiftingModel(_load_provider(settings), refused)
+    return CachedModel(sifting, cast(Ledger, _RoomLedger()), settings.llm.name)
 
-    provider = SiftingModel(ProviderModel.from_settings(settings), VolatileSetAside())
-    ledger = cast(Ledger, _RoomLedger())
-    return embedder, CachedModel(provider, ledger, settings.llm.name)
+
+async def lift_accepted(settings: Settings, refused: SetAsideStore) -> None:
+    """Send each `refused` sentence to the LLM alone, and remove those that it now accepts. Raises LlmError."""
+    await SiftingModel(_load_provider(settings), refused).try_again(await refused.list_sentences())
 
 
 @contextmanager
@@ -59,7 +74,7 @@ def cache_responses(room_id: str) -> Generator[None]:
 
 
 class VolatileSetAside:
-    """A `SetAsideStore` for all twins of this process."""
+    """A `SetAsideStore` for one twin or room."""
 
     def __init__(self) -> None:
         self._sentences: set[str] = set()

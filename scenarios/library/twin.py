@@ -6,7 +6,7 @@ import warnings
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import override
+from typing import TYPE_CHECKING, Self, override
 
 from actors.chat.confirmation import USE_THE_FORM
 from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
@@ -24,9 +24,13 @@ from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
 from parley.settings import Settings, load_settings
 from scenarios.library.problems import explain_bad_input, warn
-from scenarios.library.runtime import load_models, run_blocking
+from scenarios.library.runtime import VolatileSetAside, build_model, lift_accepted, load_embedder, run_blocking
+from scenarios.library.saved import SavedTwin, read_twin, write_twin
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_twin import VolatileTwin
+
+if TYPE_CHECKING:
+    from scenarios.library.agent import TwinAgent
 
 _FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "Without an LLM, a twin understands only plain sentences, such as “I love pizza” and “What do I like?”"
@@ -35,6 +39,7 @@ _HOW_TO_CONFIRM = (
     'as in `twin.learn("I am vegan.")`. Then call `twin.confirm_limits()`. '
     "Until then, decisions about food or a place are provisional."
 )
+_HOW_TO_RETRY = "`twin.retry_set_aside()` gives the LLM another try."
 _WITHOUT_THE_PAGE = {
     ABILITIES: _OFFLINE,
     ONLY_SEARCHED: _OFFLINE,
@@ -103,11 +108,39 @@ class Twin:
         self.name = person.name
         self.settings = settings or load_settings()
         self._note_count = 0
+        self._person = person
+        self._refused = VolatileSetAside()
 
-        embedder, model = load_models(self.settings)
-        self.core = VolatileTwin(Author(**dict(person)), embedder, self.settings.clock, model)
+        model = build_model(self.settings, self._refused)
+        self.core = VolatileTwin(Author(**dict(person)), load_embedder(self.settings), self.settings.clock, model)
         run_blocking(self.core.activate())
-        self.learn(*sources)
+        if sources:
+            self.learn(*sources)
+
+    @classmethod
+    def load(cls, path: str | Path, *, settings: Settings | None = None) -> Self:
+        """Load a twin that `save` has written, without asking an LLM. Each call gives a copy of its own.
+
+        Args:
+            settings: By default, those of the environment and `.env`. They may differ from the saved twin's.
+
+        Raises:
+            ValueError: The file is no saved twin, is damaged, or needs a newer Parley.
+            OSError: It cannot be opened.
+        """
+        saved = read_twin(Path(path))
+        person = saved.person
+        twin = cls(person.name, aliases=person.aliases, timezone=person.timezone, settings=settings)
+        run_blocking(twin._restore(saved))
+        return twin
+
+    def save(self, path: str | Path) -> None:
+        """Write the twin to a JSON file. It has all the person's text, also what is private or forgotten.
+
+        Raises:
+            OSError: It cannot be written. An earlier file is then unchanged.
+        """
+        write_twin(run_blocking(self._collect_state()), Path(path))
 
     def learn(self, *sources: str | Path) -> None:
         """Read more about the person. Without an LLM, the group may then hear their plain tastes, skills and opinions.
@@ -128,9 +161,7 @@ class Twin:
         for file in files:
             self._warn_of_unknown_author(file)
 
-        cautions = run_blocking(self._import_files(files))
-        for caution in sorted(cautions):
-            warn(f"{self.name}: {_CAUTIONS[caution]}")
+        self._warn_of_cautions(run_blocking(self._import_files(files)))
         if self.profile.has_unread:
             self._warn_of_unread()
         elif files and not (self.core.model or self.profile.current or self.profile.busy):
@@ -159,6 +190,40 @@ class Twin:
 
         receipts = tuple(receipt.replace(text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
         return Answer(_omit_the_page(answer.text), answer.evidence, receipts)
+
+    def as_agent(self, name: str | None = None, *, description: str | None = None) -> "TwinAgent":
+        """Return a new AutoGen agent that speaks for the person in your own group chat.
+
+        It says only what the group may hear, and the twin learns nothing from the chat. So it does not defend a
+        private limit: let the twins `decide` on whatever the chat proposes.
+
+        Args:
+            name: An identifier. By default, it is made from the person's name.
+            description: By this, a `SelectorGroupChat` picks its speaker. By default, it only names the person.
+        """
+        from scenarios.library.agent import TwinAgent  # AutoGen takes a while to load.
+
+        return TwinAgent(self.core, name, description)
+
+    @property
+    def set_aside(self) -> list[str]:
+        """The passages that the LLM refuses or fails on. The twin works without them until `retry_set_aside`."""
+        return run_blocking(self._list_set_aside())
+
+    def retry_set_aside(self) -> list[str]:
+        """Have the LLM read what is `set_aside` again, and return the passages on which it still fails.
+
+        Raises:
+            LlmError: No LLM is configured, or it is unavailable.
+        """
+        if not self.set_aside:
+            return []
+        if self.core.model is None:
+            raise LlmError("Only an LLM can read what was set aside. Set a key, and load the twin again.")
+
+        run_blocking(lift_accepted(self.settings, self._refused))
+        self._warn_of_cautions(run_blocking(self.core.read_set_aside()))
+        return self.set_aside
 
     def confirm_limits(self) -> None:
         """Confirm that the twin knows all the person's allergies, diets and access needs, whatever is `unread`.
@@ -218,9 +283,15 @@ class Twin:
             lines.append(f"    … and {len(unread) - _MAX_UNREAD_SHOWN} more in `unread`")
         return lines
 
+    def _warn_of_cautions(self, cautions: frozenset[Caution]) -> None:
+        """Warn of each doubt that reading has left."""
+        for caution in sorted(cautions):
+            warn(f"{self.name}: {_CAUTIONS[caution]}")
+
     def _warn_of_unread(self) -> None:
         """Warn that the twin may lack a limit, and say how to settle that."""
-        warn(f"{self.name}'s twin did not understand all of their text. {_HOW_TO_CONFIRM}")
+        advice = f"{_HOW_TO_CONFIRM} {_HOW_TO_RETRY}" if self.set_aside else _HOW_TO_CONFIRM
+        warn(f"{self.name}'s twin did not understand all of their text. {advice}")
 
     def _parse_source(self, source: str | Path) -> list[ParsedFile]:
         """Parse a text, a file or the files of a folder."""
@@ -285,6 +356,34 @@ class Twin:
         await twin.editor.refresh_values()
         await twin.memory.observe([])
         return cautions
+
+    async def _list_set_aside(self) -> list[str]:
+        """Return the passages that gave no entries, and then the other sentences that the twin's prompts leave out."""
+        statements = self.core.twin.memory.fold.statements.values()
+        unread = [statement.quote for statement in statements if statement.is_set_aside]
+        return list(dict.fromkeys([*unread, *await self._refused.list_sentences()]))
+
+    async def _collect_state(self) -> SavedTwin:
+        """Return the journal, and the little that the twin keeps beside it."""
+        return SavedTwin(
+            person=self._person,
+            note_count=self._note_count,
+            spoke_at=self.core.spoke_at,
+            unread=self.core.unread,
+            refused=await self._refused.list_sentences(),
+            events=await self.core.read_events(),
+        )
+
+    async def _restore(self, saved: SavedTwin) -> None:
+        """Give a new twin a saved one's state."""
+        self._note_count = saved.note_count
+        self.core.spoke_at = saved.spoke_at
+        self.core.unread = list(saved.unread)
+        for sentence in saved.refused:
+            await self._refused.add(sentence, age_s=0)
+
+        self.core.journal.restore(saved.events)
+        await self.core.twin.memory.observe([])
 
 
 def _describe_profile(profile: Profile) -> list[str]:

@@ -19,17 +19,12 @@ _FIXED: dict[str | None, object] = {
 }
 
 
-class AgreeableEndpoint(LocalEndpoint):
+class AgreeableScript:
     """Its twins' positions are `position`."""
 
     position = POSITION
 
-    @override
-    def answer(self, request: Mapping[str, Any]) -> str:
-        prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
-        return json.dumps(self._write(find_schema_name(request), prompt))
-
-    def _write(self, schema: str | None, prompt: str) -> object:
+    def write(self, schema: str | None, prompt: str) -> object:
         match schema:
             case "ExtractionResponse":
                 texts = "\n".join(re.findall(r"<text[^>]*>(.*?)</text>", prompt, re.DOTALL))
@@ -47,6 +42,13 @@ class AgreeableEndpoint(LocalEndpoint):
                 return {"judgements": _like_all(json.loads(prompt)), "struck": []}
             case _:
                 return _FIXED.get(schema, {})
+
+
+class AgreeableEndpoint(AgreeableScript, LocalEndpoint):
+    @override
+    def answer(self, request: Mapping[str, Any]) -> str:
+        prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
+        return json.dumps(self.write(find_schema_name(request), prompt))
 
 
 def _like_all(data: Mapping[str, Any]) -> list[dict[str, object]]:

@@ -6,6 +6,7 @@ To save the notebook's output again, run `python -m tests.integration.test_libra
 import json
 import os
 import re
+import runpy
 import subprocess
 import sys
 from collections import Counter
@@ -24,6 +25,7 @@ from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 from tests.fakes.filtering import GREETING, REFUSED, FilteringEndpoint
+from tests.fakes.library_model import write_scripted_answer
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"
@@ -43,23 +45,28 @@ assert not {"ray", "mem0", "graphiti_core", "fastapi", "serving"} & sys.modules.
 """
 
 
-def find_block(language: str) -> str:
-    (block,) = re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
-    return block
+def list_blocks(language: str) -> list[str]:
+    return re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
 
 
 def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_folder(tmp_path: Path) -> None:
-    code = find_block("python")
+    code = list_blocks("python")[0]
     assert len(code.splitlines()) == 10
     assert code in (REPOSITORY / "README.md").read_text()
     (tmp_path / "ten_lines.py").write_text(code)
     environment = OFFLINE | {"PARLEY_STATE": str(tmp_path / "state")}
     run = subprocess.run([sys.executable, "-c", _AUDIT], cwd=tmp_path, env=environment, capture_output=True, text=True)
     assert (run.returncode, run.stderr) == (0, "")
-    shown = find_block("text").splitlines()
+    shown = list_blocks("text")[0].splitlines()
     assert [line for line in run.stdout.splitlines() if line in shown] == shown
     assert not re.search("peanut|allerg|vegetarian", run.stdout.partition("\n")[2])
     assert [file.name for file in tmp_path.iterdir()] == ["ten_lines.py"]
+
+
+def test_the_examples_of_the_page_run_in_turn(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    monkeypatch.chdir(tmp_path)
+    exec("\n".join(list_blocks("python")), {})
 
 
 def run_notebook() -> nbformat.NotebookNode:
@@ -90,7 +97,7 @@ class ScriptedEndpoint(AgreeableEndpoint):
     def answer(self, request: Mapping[str, Any]) -> str:
         return super().answer(request) if find_schema_name(request) else "Something simple [1]. [no statement]"
 
-    def join_prompts(self, *schemas: str) -> str:
+    def join_prompts(self, *schemas: str | None) -> str:
         return " ".join(prompt for schema, prompt in self.prompts if schema in schemas)
 
 
@@ -163,6 +170,57 @@ def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: ScriptedEndp
     llm.failing = {schema}
     with pytest.raises(LlmError):
         decide("How do we celebrate?", [ana]) if schema else ana.ask("What do I want?")
+
+
+def test_another_process_loads_a_twin_and_its_file_again_without_a_call(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+    diary = tmp_path / "diary.md"
+    diary.write_text("I keep things plain these days.")
+    ana = Twin("Ana", diary)
+    ana.save(tmp_path / "ana.twin")
+    llm.prompts.clear()
+
+    code = "import parley, pathlib; ana = parley.Twin.load('ana.twin'); ana.learn(pathlib.Path('diary.md')); print(ana)"
+    environment = OFFLINE | llm.environment
+    printed = subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, env=environment, text=True)
+
+    assert POSITION in printed
+    assert not llm.prompts
+
+
+class GroupChatEndpoint(ScriptedEndpoint):
+    """A scripted planner, which only numbers its messages, and scripted twins. It shows the wiring, and no quality."""
+
+    @override
+    def answer(self, request: Mapping[str, Any]) -> str:
+        messages = request["messages"]
+        if schema := find_schema_name(request):
+            prompt = next(message["content"] for message in messages if message["role"] == "user")
+            return json.dumps(write_scripted_answer(schema, prompt))
+        return f"[scripted] Message {1 + sum(message['role'] == 'assistant' for message in messages)}."
+
+
+@pytest.mark.filterwarnings("ignore:Resolved model mismatch")  # The endpoint calls its model "scripted".
+def test_three_twins_answer_the_planner_of_the_example(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    example = str(REPOSITORY / "examples/group_chat.py")
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    with pytest.raises(SystemExit, match="Set OPENAI_API_KEY"):
+        runpy.run_path(example, run_name="__main__")
+
+    with GroupChatEndpoint() as llm:
+        for name, value in llm.environment.items():
+            monkeypatch.setenv(name, value)
+        runpy.run_path(example, run_name="__main__")
+
+    printed = capsys.readouterr().out
+    speakers = re.findall(r"\((\w+)\) -+\n\[scripted]", printed)
+    assert speakers == ["planner", "Ana", "Ben", "Zoe"] * 2 + ["planner"]
+    assert "I like street food." in llm.join_prompts(None)
+    assert "Message 2." in llm.join_prompts("Speech")
+    assert "Message 3." in llm.join_prompts("QuestionOutput")
+    assert DECISION in printed
+    assert not re.search("peanut|boats", llm.join_prompts(None, "Speech"))
 
 
 if __name__ == "__main__":

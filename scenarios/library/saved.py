@@ -1,0 +1,83 @@
+"""A saved twin: one JSON file with its journal. All that an LLM has found is in there, so loading asks none."""
+
+import os
+from pathlib import Path
+from tempfile import NamedTemporaryFile
+from typing import Self
+
+from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
+
+from parley.identity import twin_address
+from parley.journal import StoredEvent
+from parley.people import Person
+from parley.records import Value
+
+FORMAT = 1
+"""The version of the file's layout. Its events are those of a server's journal, which later versions still read."""
+
+
+class _Header(BaseModel):
+    """What the files of all versions have."""
+
+    parley_twin: int
+
+
+class SavedTwin(Value):
+    """All that a twin needs to go on in another process. It holds no settings, and so no API key.
+
+    Attributes:
+        parley_twin: The `FORMAT`.
+        note_count: How many strings it has learnt from. They are named by their number.
+        spoke_at: The time of the person's last words.
+        unread: The sentences that were not wholly understood.
+        refused: The sentences that the LLM's provider does not accept.
+    """
+
+    parley_twin: int = FORMAT
+    person: Person
+    note_count: int
+    spoke_at: AwareDatetime | None
+    unread: tuple[str, ...]
+    refused: tuple[str, ...]
+    events: tuple[StoredEvent, ...]
+
+    @model_validator(mode="after")
+    def _require_whole_journal(self) -> Self:
+        """Require the person's own events, without a gap. A missing one may have been a hard limit."""
+        stream = twin_address(self.person.uid)
+        for version, stored in enumerate(self.events, 1):
+            if (stored.stream, stored.version) != (stream, version):
+                raise ValueError(f"event {version} is missing")
+        return self
+
+
+def write_twin(saved: SavedTwin, path: Path) -> None:
+    """Write a file that only its owner can read. It replaces an earlier one whole or not at all. Raises OSError."""
+    if path.is_dir():
+        raise IsADirectoryError(f"{path} is a folder. Name a file, such as {path / saved.person.uid}.twin.")
+
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with NamedTemporaryFile(dir=path.parent, prefix=f".{path.name}.", delete_on_close=False) as draft:
+        draft.write(saved.model_dump_json().encode())
+        draft.flush()
+        os.fsync(draft.fileno())
+        Path(draft.name).replace(path)
+
+
+def read_twin(path: Path) -> SavedTwin:
+    """Read a saved twin. Raises OSError, or a ValueError that says what to do and quotes none of the person's text."""
+    data = path.read_bytes()
+    try:
+        header = _Header.model_validate_json(data)
+    except ValidationError:
+        advice = "Load a file from `twin.save`. To learn from any other, use Twin(name, Path(...))."
+        raise ValueError(f"{path} is not a saved twin, or is cut off. {advice}") from None
+
+    if header.parley_twin != FORMAT:
+        raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
+
+    try:
+        return SavedTwin.model_validate_json(data)
+    except ValidationError:
+        advice = "Load it with the version that saved it, or make the twin again."
+        raise ValueError(f"{path} is damaged, or from a newer Parley. {advice}") from None

@@ -1,0 +1,18 @@
+import pytest
+
+from tests.fakes.library_model import PhraseModel
+
+
+@pytest.fixture(autouse=True)
+def fix_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    monkeypatch.setenv("PARLEY_NOW", "2026-06-01T09:00:00+00:00")
+
+
+@pytest.fixture
+def llm(monkeypatch: pytest.MonkeyPatch) -> PhraseModel:
+    """Give the twins of a test a scripted LLM."""
+    model = PhraseModel()
+    monkeypatch.setenv("OPENAI_API_KEY", "none")
+    monkeypatch.setattr("scenarios.library.runtime._load_provider", lambda _: model)
+    return model

@@ -1,0 +1,138 @@
+"""A text is paid for once: across saving and loading, edits, and passages that were set aside."""
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+
+from parley import Twin, decide
+from parley.errors import LlmError
+from scenarios.demo.story import CATALOGUE
+from tests.fakes.library_model import PhraseModel, join_texts
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")
+
+HOBBIES = ("chess", "rowing", "opera", "pottery", "baking", "jazz", "hiking", "poetry", "tennis", "gardening")
+DIARY = "\n\n".join(f"I love {hobby}." for hobby in HOBBIES)
+REFUSED = "I love judo, since the assault."
+
+
+@pytest.fixture
+def file(tmp_path: Path) -> Path:
+    return tmp_path / "twins/ana.twin"
+
+
+def test_a_loaded_twin_knows_the_same_and_goes_on_as_a_copy(file: Path) -> None:
+    ana = Twin("Ana", CATALOGUE / "barbecue/ana/calendar.ics", aliases=["Annie"], timezone="Europe/Lisbon")
+    ana.learn("I like tea. That sauce put me in hospital.", "The spare key is under the mat.")
+    ana.ask("Forget that I like tea.")
+    ana.ask("I love satay. I like pizza.")
+    ana.save(str(file))
+
+    loaded = Twin.load(file)
+    assert loaded.profile == ana.profile
+    assert loaded.unread == ana.unread
+
+    loaded.learn("I hate satay.")
+    assert "under the mat" in loaded.ask("Where is the spare key?").text
+    assert decide("Satay or pizza?", [loaded]).winner == "pizza"
+    assert decide("Satay or pizza?", [ana]).winner == "Satay"
+
+
+def test_a_loaded_twin_extracts_and_consolidates_nothing(llm: PhraseModel, file: Path) -> None:
+    Twin("Ana", DIARY).save(file)
+    assert llm.list_prompts("Consolidation")
+    llm.requests.clear()
+
+    ana = Twin.load(file)
+    ana.learn()
+    assert llm.requests == []
+    assert "Ana's twin" in decide("What shall we do?", [ana]).debate
+    assert not llm.list_prompts("ExtractionResponse")
+    assert not llm.list_prompts("Consolidation")
+
+
+def test_an_edited_file_is_read_only_where_it_changed(llm: PhraseModel, file: Path, tmp_path: Path) -> None:
+    diary = tmp_path / "diary.md"
+    diary.write_text(DIARY)
+    Twin("Ana", diary).save(file)
+    llm.requests.clear()
+
+    diary.write_text(DIARY.replace("I love jazz.", "I love jazz. I love sailing."))
+    ana = Twin.load(file)
+    ana.learn(diary)
+
+    (prompt,) = llm.list_prompts("ExtractionResponse")
+    assert [hobby for hobby in HOBBIES if hobby in join_texts(prompt)] == ["baking", "jazz", "hiking"]
+    assert sorted(entry.quote for entry in ana.profile.current) == sorted([*DIARY.split("\n\n"), "I love sailing."])
+
+
+def test_a_failed_save_leaves_the_earlier_private_file(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    Twin("Ana", "I love pizza.").save(file)
+    monkeypatch.setattr("os.fsync", Mock(side_effect=OSError("No space left")))
+    with pytest.raises(OSError, match="No space"):
+        Twin("Ana").save(file)
+
+    assert "pizza" in str(Twin.load(file))
+    assert list(file.parent.iterdir()) == [file]
+    assert file.stat().st_mode & 0o777 == 0o600
+
+
+def drop_first_event(text: str) -> str:
+    saved = json.loads(text)
+    del saved["events"][0]
+    return json.dumps(saved)
+
+
+@pytest.mark.parametrize(
+    ("damage", "words"),
+    [
+        (lambda _: "I love pizza.", "not a saved twin"),
+        (lambda text: text[:-20], "cut off"),
+        (lambda text: text.replace('"parley_twin":1', '"parley_twin":2'), "Upgrade Parley"),
+        (lambda text: text.replace("preference_stated", "wish_made"), "damaged"),
+        (drop_first_event, "damaged"),
+    ],
+)
+def test_a_bad_file_is_explained_without_its_text(file: Path, damage: Callable[[str], str], words: str) -> None:
+    Twin("Ana", "I love pizza.").save(file)
+    file.write_text(damage(file.read_text()))
+    with pytest.raises(ValueError, match=words) as caught:
+        Twin.load(file)
+    assert "pizza" not in str(caught.value)
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+def test_a_passage_stays_set_aside_until_a_retry_reads_it(llm: PhraseModel, file: Path, is_confirmed: bool) -> None:
+    llm.refused = "the assault"
+    with pytest.warns(UserWarning, match="retry_set_aside"):
+        ana = Twin("Ana", f"I love chess. {REFUSED}", "I love rowing.")
+    if is_confirmed:
+        ana.confirm_limits()
+    ana.save(file)
+
+    ana = Twin.load(file)
+    assert ana.set_aside == [REFUSED]
+    assert Twin("Ben").set_aside == []
+    assert ana.retry_set_aside() == [REFUSED]
+
+    llm.refused = None
+    llm.requests.clear()
+    assert ana.retry_set_aside() == []
+    assert sorted(entry.quote for entry in ana.profile.entries) == ["I love chess.", REFUSED, "I love rowing."]
+    assert not ana.profile.has_unread
+    assert "rowing" not in str(llm.list_prompts("ExtractionResponse"))
+
+
+def test_a_retry_reads_a_refused_message(llm: PhraseModel) -> None:
+    llm.refused = "the assault"
+    ana = Twin("Ana")
+    with pytest.raises(LlmError):
+        ana.ask(REFUSED)
+
+    llm.refused = None
+    assert ana.retry_set_aside() == []
+    assert [entry.quote for entry in ana.profile.current] == [REFUSED]
+    assert ana.unread == []
