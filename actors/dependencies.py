@@ -10,7 +10,7 @@ from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
-from parley.events.twin import Explained
+from parley.events.twin import ChoiceMade, Explained
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Person, Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
@@ -75,8 +75,13 @@ class ChatJournal(Journal, Protocol):
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return at least the events in which a twin used or took back these entries and posts, oldest first."""
 
-    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[StoredEvent[Explained]]:
-        """Return a twin's explanations for the room with the ID `subject`, oldest first."""
+    async def read_about[E: Explained | ChoiceMade](
+        self, stream: str, kind: type[E], subject: str
+    ) -> list[StoredEvent[E]]:
+        """Return a twin's explanations for a room ID, or its choices on a subject without "#issue", oldest first."""
+
+    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
+        """Return the answers about their limits that a twin's person gave in the room with this ID."""
 
     async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""

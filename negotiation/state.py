@@ -276,6 +276,11 @@ class RoomHistory:
         later = (stored.event.submission for stored in self.submissions[counted:])
         return [submission for submission in later if isinstance(submission, kind)]
 
+    def list_submitted(self, person: str | None, kind: str) -> list[StoredEvent[Submitted]]:
+        """Return the events of one kind of submission by a person, or about the whole room if None. Oldest first."""
+        own = (stored for stored in self.submissions if stored.event.submission.person == person)
+        return [stored for stored in own if stored.event.submission.kind == kind]
+
     def list_late_removals(self) -> list[Removed]:
         """Return the removals of people whom a closed room still counted, unless they are back."""
         if self.status != "closed":
@@ -430,6 +435,17 @@ class RoomHistory:
         later._proposals = dict(self._proposals)  # noqa: SLF001
         _advance_status(later, stored)
         return later
+
+    def hide_words_as_in(self, later: "RoomHistory") -> None:
+        """Hide, in this earlier state of a room, the words that have been hidden or replaced by a `later` one."""
+        for then, now in zip(self.debate.contributions, later.debate.contributions, strict=False):
+            then.hidden_at = now.hidden_at
+            then.withdrawal = now.withdrawal
+
+        standing = {message.id for message in later.debate.list_messages()}
+        for then in self.debate.messages:
+            if then.content.id not in standing and not then.content.proposed:
+                then.hidden_at = then.hidden_at or later.version
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         """Return an option's attendance as the last result before a stream version offered it, or None."""

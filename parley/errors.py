@@ -171,3 +171,7 @@ def translate_errors(
         raise
     except vendor as cause:
         raise kind(f"{message}: {cause}", retryable=retryable, **context) from cause
+
+
+class InvalidEventError(SyncError):
+    """A stored event does not match its type. The message names the event and its fields, but no values."""

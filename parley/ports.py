@@ -1,18 +1,20 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
-from collections.abc import AsyncGenerator, Mapping, Sequence
+from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field
 from pydantic.alias_generators import to_snake
 
+from parley.events import JournalEvent
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
 from parley.options import Candidate
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message, Opening
+from parley.rooms.lessons import Lesson
 from parley.rooms.question import RoomQuestion
 
 NO_EVENT = ""
@@ -63,6 +65,19 @@ class Journal(Protocol):
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
+
+
+class LockingJournal(Journal, Protocol):
+    """A journal in which rival writers can take turns, as those must who want a room's last seat."""
+
+    async def append_locked(
+        self,
+        stream: str,
+        kinds: Sequence[type[JournalEvent]],
+        decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
+        transaction_id: str,
+    ) -> list[StoredEvent]:
+        """Lock a stream, and append what the pure function `decide` makes of its events of these `kinds`."""
 
 
 class Leases(Protocol):
@@ -320,6 +335,13 @@ class Observer(Protocol):
 
     async def restore_linked_ends(self) -> None:
         """Write again when the person's linked views ended, after their facts were restored."""
+
+
+class Learner(Protocol):
+    """The interface through which twins learn from what their people submit to a room."""
+
+    async def build_events(self, lesson: Lesson) -> list[NewEvent]:
+        """Build the twins' events, which the room appends with the submission. It calls no twin and no LLM."""
 
 
 class Participant(Protocol):

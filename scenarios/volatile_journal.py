@@ -5,12 +5,13 @@ rejection of stale epochs, and of a submission that crosses the closing of its r
 """
 
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from parley.errors import ClosingConflict, Fenced
+from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.room import ResultReached, Submitted
-from parley.events.twin import Disclosed, Explained
+from parley.events.twin import ChoiceMade, Disclosed, Explained
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
@@ -104,6 +105,16 @@ class VolatileJournal:
         """Store one event. In memory there is nothing to gain from a batch."""
         await self.append([new], new_transaction(), fence=fence)
 
+    async def append_locked(
+        self,
+        stream: str,
+        kinds: Sequence[type[JournalEvent]],
+        decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
+        transaction_id: str,
+    ) -> list[StoredEvent]:
+        """Append what `decide` makes of a stream's events of these `kinds`. No other task can run in between."""
+        return await self.append(decide(select(self._streams.get(stream, []), *kinds)), transaction_id)
+
     def _crosses_closing(self, new: NewEvent) -> bool:
         """Return whether an event conflicts with one that was stored after its `checked_version`.
 
@@ -156,10 +167,17 @@ class VolatileJournal:
         """Return the whole stream, which includes the disclosures of these entries."""
         return await self.read_all(stream)
 
-    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[StoredEvent[Explained]]:
-        """Return a twin's explanations for the room with the ID `subject`, oldest first."""
-        explanations = select(await self.read_all(stream), kind)
-        return [explanation for explanation in explanations if explanation.event.room == subject]
+    async def read_about[E: Explained | ChoiceMade](
+        self, stream: str, kind: type[E], subject: str
+    ) -> list[StoredEvent[E]]:
+        """Return a twin's explanations for a room ID, or its choices on a subject without "#issue", oldest first."""
+        found = select(await self.read_all(stream), kind)
+        return [stored for stored in found if _get_subject(stored.event) == subject]
+
+    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
+        """Return the answers about their limits that a twin's person gave in the room with this ID."""
+        choices = select(await self.read_all(stream), ChoiceMade)
+        return [choice for choice in choices if (answer := choice.event.decision.answer) and answer.room == room]
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
@@ -190,3 +208,7 @@ class VolatileJournal:
             stream: The address of a journal stream, such as "twin/ana".
         """
         return self._by_key.get((stream, key))
+
+
+def _get_subject(event: Explained | ChoiceMade) -> str:
+    return event.room if isinstance(event, Explained) else event.decision.subject.partition("#")[0]

@@ -8,6 +8,7 @@ from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
+from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
@@ -19,7 +20,6 @@ from serving.api.notifications import NotificationOut, list_notifications
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, RecommendationIn, choose, recommend
-from serving.api.room_view import RoomState, RoomView
 from serving.api.rooms import view_own_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller

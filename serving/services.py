@@ -3,10 +3,14 @@
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterable, Awaitable, Callable
 from contextlib import suppress
+from datetime import datetime
 from functools import partial
 from weakref import WeakValueDictionary
 
 from actors.directory import TwinHandle
+from actors.learning import ChoiceLearner
+from actors.twin import Twin
+from ingestion.extraction.privacy import is_private
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore
@@ -16,6 +20,8 @@ from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
+from negotiation.rooms import Rooms
+from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.settings.groups import MAX_REPLICA_REQUESTS
 from parley.system.concurrency import CachedCall
@@ -36,6 +42,7 @@ class Services:
         listens: Whether `notifier` hears of changes to the journal, which takes a Postgres connection.
 
     Attributes:
+        rooms: The only way to open, change or read a room.
         hosts: The actors that run rooms and background work.
         directory: Routes calls to each person's twin.
         stores: Mem0, the graph and the embedder.
@@ -61,6 +68,15 @@ class Services:
         self.seats = SeatStore(postgres)
         self.feedback = FeedbackStore(postgres)
         self.receipts = ReceiptStore(postgres)
+
+        self.learner = ChoiceLearner(adapters.journal, adapters.clock, self.next_event_time, is_private)
+        self.rooms = Rooms(
+            adapters.journal,
+            adapters.clock,
+            start=self._start_room,
+            learner=self.learner,
+            find_conflicts=lambda person, query: self.twin(person).call(Twin.find_conflicts, query),
+        )
 
         self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # The other half is for ordinary requests.
         self.limiter = RateLimiter(self.settings.serve.rate_limit_scale, Quotas(adapters.streams))
@@ -89,6 +105,14 @@ class Services:
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
+
+    async def next_event_time(self, person: str) -> datetime:
+        """Return the current time, moved past a person's latest input even if the clock is frozen."""
+        last = await self.feedback.get_last_input(person)
+        return await self.adapters.documents.next_timestamp(person, next_timestamp(self.adapters.clock, last))
+
+    async def _start_room(self, room: str) -> None:
+        await self.hosts.start_room(room)
 
     async def close(self) -> None:
         """Stop background work and close the connections."""

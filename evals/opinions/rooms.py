@@ -18,13 +18,15 @@ from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
 from negotiation.cards import parse_ratings
-from negotiation.journal import RoomJournal, build_submission_events
+from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
 from negotiation.people.ballot_paper import SKIP_CARD, YES, BallotPaper
 from negotiation.room import Room
+from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns
 from parley.clock import FixedClock
+from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.ports import ChatModel
 from parley.rooms.config import WEEK_S
@@ -265,9 +267,10 @@ class _Poll:
 
     async def _submit(self, submission: Submission) -> None:
         """Append a submission to the room's journal, reopening the room if necessary, and update its history."""
-        name = str(self._history.version)
-        events = build_submission_events(self._history, submission, name, self._clock, reopen=True)
-        for stored in await self._journal.append(events, name):
+        room = self._config.proposal.room
+        seen = self._history.version
+        await Rooms(self._journal, self._clock).submit(room, submission, reopen_as="organiser", key=str(seen))
+        for stored in await self._journal.read(room_address(room), after=seen):
             apply_event(self._history, stored)
 
 

@@ -172,6 +172,31 @@ class PostgresJournal:
 
         return await self.transact(stream, read_and_decide, transaction_id, after)
 
+    async def append_locked(
+        self,
+        stream: str,
+        kinds: Sequence[type[JournalEvent]],
+        decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
+        transaction_id: str,
+    ) -> list[StoredEvent]:
+        """Lock a stream, and append what the pure function `decide` makes of its events of these `kinds`."""
+        tags = [kind.get_kind() for kind in kinds]
+
+        async def read_and_decide(query: EventQuery) -> Sequence[NewEvent]:
+            return decide(await query("events_of_kinds", stream=stream, kinds=tags, after=0))
+
+        return await self.transact(stream, read_and_decide, transaction_id)
+
+    async def append_with(
+        self, events: Sequence[NewEvent], after: AfterAppend, transaction_id: str
+    ) -> list[StoredEvent]:
+        """Append one or more events, and run `after` in the same transaction. Raises like `append`."""
+
+        async def decide(_: EventQuery) -> Sequence[NewEvent]:
+            return events
+
+        return await self.transact(events[0].stream, decide, transaction_id, after)
+
     async def transact(
         self,
         stream: str,
@@ -312,6 +337,10 @@ class PostgresJournal:
         """
         rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
         return select(map(parse_stored_event, rows), kind)
+
+    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
+        """Return the answers about their limits that a twin's person gave in the room with this ID."""
+        return select(await self.query_events("answers_in_room", stream=stream, room=room), ChoiceMade)
 
     async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""

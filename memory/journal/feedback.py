@@ -4,7 +4,7 @@ from datetime import datetime
 
 from memory.journal.rows import parse_valid_events
 from memory.postgres import PostgresStore
-from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
+from parley.events.twin import Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select
 
@@ -30,10 +30,6 @@ class FeedbackStore(PostgresStore):
     async def list_disclosures(self, person: str, limit: int, offset: int) -> list[StoredEvent[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""
         return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)
-
-    async def list_answers(self, person: str, room: str) -> list[StoredEvent[ChoiceMade]]:
-        """Return a person's answers about their limits in the room with this ID."""
-        return await self._fetch(ChoiceMade, "answers_in_room", stream=twin_address(person), room=room)
 
     async def get_last_input(self, person: str) -> datetime | None:
         """Return the time of a person's latest chat turn, choice or post, if any."""

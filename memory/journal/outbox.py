@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from itertools import groupby
 
 from memory.journal.events import PROJECTED_KINDS
-from memory.journal.rows import InvalidEventError, parse_stored_event
+from memory.journal.rows import parse_stored_event
 from memory.journal.uploads import PARALLEL_FILES
 from memory.postgres import SQL, Connection, Postgres
-from parley.errors import ErrorCode
+from parley.errors import ErrorCode, InvalidEventError
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.records import Value

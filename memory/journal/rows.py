@@ -7,7 +7,7 @@ from typing import Any
 from pydantic import TypeAdapter, ValidationError
 from pydantic_core import PydanticSerializationError
 
-from parley.errors import RequestError, SyncError
+from parley.errors import InvalidEventError, RequestError
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.journal import StoredEvent
@@ -16,10 +16,6 @@ log = logging.getLogger(__name__)
 
 _EVENTS = TypeAdapter[JournalEvent](JournalEvent)
 _MAX_REPORTED_DEPTH = 3  # Deeper parts of an error's location may be keys that a user wrote.
-
-
-class InvalidEventError(SyncError):
-    """A stored event does not match its type. The message names the event and its fields, but no values."""
 
 
 def parse_stored_event(row: Sequence[Any]) -> StoredEvent:

@@ -16,6 +16,7 @@ from negotiation.mediator import Mediator
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.room import Room
+from negotiation.rooms import Rooms
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.turns import Chat, take_turns
@@ -164,6 +165,7 @@ async def simulate_room(
     clock = FixedClock(now)
     leases = VolatileLeases()
     journal = VolatileJournal(clock, leases)
+    await Rooms(journal, clock).open(config)
     room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
     result = await Room(config, participants, room_journal, chat, mediator).run()
     return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)

@@ -11,10 +11,11 @@ from actors.twin import Twin
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
+from negotiation.visibility import Reader
 from parley.errors import RequestError, ServerError
 from parley.rooms.outcomes import Question
 from serving.api.operation import operation
-from serving.api.rooms import load_history, may_reopen
+from serving.api.rooms import identify_role
 from serving.api.schema import Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
@@ -95,8 +96,7 @@ async def ask_about_conflict(conflict: RoomConflict, person: str, services: Serv
     proposal = conflict.query.proposal
     answers = ()
     if conflict.query.against == "decision":
-        now = services.adapters.clock.now()
-        is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, services), access, now)
+        is_entitled = conflict.is_hard or await _may_reopen(proposal.room, person, services, access)
         answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
 
     return Question(
@@ -109,3 +109,9 @@ async def ask_about_conflict(conflict: RoomConflict, person: str, services: Serv
         title=proposal.question,
         evidence=tuple({cause.evidence.id: cause.evidence for cause in conflict.causes}.values()),
     )
+
+
+async def _may_reopen(room: str, person: str, services: Services, access: Access) -> bool:
+    """Return whether the caller's role alone lets this person reopen a room."""
+    view = await services.rooms.view(room, Reader(person))
+    return view.own.may_reopen(await identify_role(view.config, access), services.adapters.clock.now())

@@ -5,21 +5,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from parley.clock import next_timestamp
+from negotiation.view import RoomView
 from parley.decisions import ExplainedDecision, LinkedDecision, LoggedDecision
-from parley.errors import RequestError
-from parley.events.room import ResultReached, SupersessionConfirmed
-from parley.identity import new_transaction, room_address
-from parley.journal import NewEvent, select
+from parley.events.room import SupersessionConfirmed
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
-from serving.api.room_view import RoomView, identify_reader
-from serving.api.rooms import load_history
+from serving.api.rooms import identify_reader
 from serving.api.schema import FreeText, Offset, PageSize, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
 from serving.decision_log import ProjectLog
-from serving.room_index import read_listed_room
 from serving.services import Services
 
 # A ranking depends on its length, so all pages use the same lengths.
@@ -67,26 +62,7 @@ async def confirm_supersession(
     services: Services, access: Access, id: str, decision: str, item: int | None, replaces: bool
 ) -> None:
     """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
-    history = await load_history(id, services)
-    context = history.get_context()
-    if all((precedent.decision, precedent.item) != (decision, item) for precedent in context.precedents):
-        raise RequestError(
-            "This room's voters were not warned of that decision.",
-            409,
-            "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
-        )
-    if context.confirm(decision, item, replaces=replaces) == context:
-        return
-
-    assert history.last is not None
-    transaction = new_transaction()
-    new = NewEvent(
-        stream=room_address(id),
-        key=f"supersession:{transaction}",
-        occurred_at=next_timestamp(services.adapters.clock, history.last.occurred_at),
-        event=SupersessionConfirmed(decision=decision, item=item, replaces=replaces),
-    )
-    await services.adapters.journal.append([new], transaction)
+    await services.rooms.submit(id, SupersessionConfirmed(decision=decision, item=item, replaces=replaces))
 
 
 async def explain_decisions(
@@ -101,9 +77,8 @@ async def explain_decisions(
     for decision in decisions:
         if decision.room_id is None:
             explained.append(ExplainedDecision(**dict(decision)))
-        elif events := await read_listed_room(services.adapters.journal, room_address(decision.room_id)):
-            room = RoomView(events)
-            room.reader = await identify_reader(room.history.get_config(), access)
+        elif room := await services.rooms.find(decision.room_id, with_past=True):
+            room.reader = await identify_reader(room.config, access)
             quotes = [statement.describe() for statement in related.get(decision.id, ())]
             explained.append(_explain(decision, room).replace(related=quotes))
     return explained
@@ -111,15 +86,11 @@ async def explain_decisions(
 
 def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     """Add to a decision the wording, reasons and open points of its record, without what was withdrawn since."""
-    closing = next(stored for stored in select(room.events, ResultReached) if str(stored.id) == decision.id)
-    if room.history.status != "closed" or closing != room.history.current.result_event:
-        room = room.rewind_to(closing.version)
-
-    lines = {section.name: section.lines for section in room.build_record().sections}
-    winner = closing.event.result.winner
+    record, wording = room.recall_decision(decision.id)
+    lines = {section.name: section.lines for section in record.sections}
     return ExplainedDecision(
         **dict(decision),
-        wording=winner.wording if winner else "",
+        wording=wording,
         reasons=lines.get("reasons", ()) + lines.get("positions", ()),
         open_points=lines.get("open_points", ()) + lines.get("next_steps", ()),
     )

@@ -12,8 +12,8 @@ from pydantic import Field
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
-from memory.journal.rows import InvalidEventError
 from negotiation.debate import Contribution, Debate
+from parley.errors import InvalidEventError
 from parley.events.room import BallotCast, PassStarted, PositionWritten, RoundStarted, Submitted, TwinReplied
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address

@@ -8,10 +8,10 @@ from pydantic import ConfigDict, Field
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
-from negotiation.outcomes.turnout import has_answered_in_person
 from negotiation.people.ballot_form import BallotProposal, BallotSection
-from negotiation.people.config_changes import check_can_join, has_expected_size, was_removed
-from negotiation.state import RoomHistory
+from negotiation.people.config_changes import check_can_join, has_expected_size
+from negotiation.view import RoomView
+from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.rooms.config import RoomStatus
@@ -19,12 +19,10 @@ from parley.rooms.outcomes import Turnout
 from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.api.operation import operation, route
-from serving.api.participants import JoinOut, fill_ballot, fill_proposal, take_seat, vacate_seat
 from serving.api.people import remove_from_project
-from serving.api.rooms import load_history
 from serving.api.schema import Schema, Uid
-from serving.api.submissions.ballots import VoteIn
-from serving.api.submissions.recording import submit
+from serving.api.submissions.ballots import VoteIn, predict_ratings
+from serving.api.submissions.seats import JoinOut, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.runtime.record import find_base_url
@@ -136,12 +134,12 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
         raise RequestError("You may not make invitation links on this server.", 403, "Ask its operator to allow it.")
     await services.adapters.registry.get_project(id)
     if body.room:
-        history = await load_history(body.room, services)
-        proposal = history.get_config().proposal
+        view = await services.rooms.view(body.room)
+        proposal = view.config.proposal
         if proposal.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
         if not proposal.admits_guests:
-            await submit(GuestsAdmitted(), history, services)
+            await services.rooms.submit(view.id, GuestsAdmitted())
 
     link = await services.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
     return _present_link(link, find_link_base(services.settings, base_url))
@@ -184,7 +182,7 @@ async def revoke_link(
         if room is None:
             await remove_from_project(id, removal, services)
         else:
-            await vacate_seat(removal, await load_history(room, services), services)
+            await vacate_seat(removal, room, services)
 
     await services.links.drop_seats(id, link)
     await services.sessions.end_invited(id, link=link)
@@ -213,37 +211,39 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     if person and not link.rooms and (own := await services.links.find_own_result(link.id, person)):
         link = link.replace(rooms=(own,))
 
-    histories = await load_invited_rooms(link, person, services)
-    invitation.rooms = [await _present_room(history, person, services) for history in histories]
-    history = await _load_invited_room(link, body.room, person, services) if body.room else histories[0]
-    config = history.get_config()
-    result = history.last_count.result
+    views = await load_invited_rooms(link, person, services)
+    invitation.rooms = [await _present_room(view, person, services) for view in views]
+    view = await _load_invited_room(link, body.room, person, services) if body.room else views[0]
+    config = view.config
 
     invitation.room = config.proposal.room
     invitation.question = config.proposal.question
     invitation.timezone = config.proposal.timezone
-    invitation.status = history.status
-    invitation.turnout = result.turnout if result else None
+    invitation.status = view.status
+    invitation.turnout = view.turnout
 
     invitation.has_joined = person in config.proposal.participants
     invitation.needs_approval = not invitation.has_joined and (link.needs_approval or has_expected_size(config))
     invitation.is_waiting = await services.seats.find_request(config.proposal.room, person or "") is not None
 
-    invitation.version = history.get_submissions().version
-    invitation.secret = history.is_secret
+    invitation.version = view.own.ballot_version
+    invitation.secret = config.is_secret
     invitation.notice = write_ballot_notice(config)
-    invitation.ballot = await fill_ballot(history, person, services)
-    if history.status == "open" and not invitation.needs_approval:
-        invitation.proposal = fill_proposal(history, person)
+    predicted = None
+    if person and not invitation.has_joined:
+        predicted = await predict_ratings(services, person, view.own.build_ballot_question())
+    invitation.ballot = view.own.fill_ballot(predicted)
+    if view.status == "open" and not invitation.needs_approval:
+        invitation.proposal = view.own.fill_proposal()
     return invitation
 
 
-async def _present_room(history: RoomHistory, person: str | None, services: Services) -> InvitedRoom:
+async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:
     """Describe a room in the list that a link shows to a person, or to a newcomer if that is None."""
-    proposal = history.get_config().proposal
+    proposal = view.config.proposal
     room = InvitedRoom(room_id=proposal.room, question=proposal.question, progress="invited")
     if person and person in proposal.participants:
-        room.progress = "answered" if has_answered_in_person(history, person) else "joined"
+        room.progress = "answered" if view.own.has_answered else "joined"
     elif person and await services.seats.find_request(proposal.room, person):
         room.progress = "waiting"
     return room
@@ -274,35 +274,35 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
 async def _join_rooms(link: InvitationLink, person: str, body: JoinIn, services: Services) -> JoinOut:
     """Seat a person in the room that they name, or else in all of a link's. They are `waiting` if they got no seat."""
     if body.room:
-        histories = [await _load_invited_room(link, body.room, person, services)]
+        views = [await _load_invited_room(link, body.room, person, services)]
     elif body.vote and len(link.rooms) > 1:
         raise RequestError("This link leads to several rooms.", 422, "Give the `room` that your vote is for.")
     else:
-        histories = await load_invited_rooms(link, person, services)
+        views = await load_invited_rooms(link, person, services)
 
-    seats = [await take_seat(person, history, services, link, body.vote) for history in histories]
+    seats = [await take_seat(person, view, services, link, body.vote) for view in views]
     return next((seat for seat in seats if seat.role != "waiting"), seats[0])
 
 
-async def load_invited_rooms(link: InvitationLink, person: str | None, services: Services) -> list[RoomHistory]:
+async def load_invited_rooms(link: InvitationLink, person: str | None, services: Services) -> list[RoomView]:
     """Return the rooms to which a link leads a person, newest first. A `person` of None is a newcomer.
 
     Raises RequestError (409), with the reason, if a link for guests leads them nowhere.
     """
-    histories = []
+    views = []
     refusal = RequestError("The question was cancelled or deleted.", 409, _ASK_SENDER)
     for room in link.rooms:
         try:
-            histories.append(await _load_invited_room(link, room, person, services))
+            views.append(await _load_invited_room(link, room, person, services))
         except RequestError as error:
             refusal = error
 
-    if link.role == "guest" and not histories:
+    if link.role == "guest" and not views:
         raise refusal
-    return histories
+    return views
 
 
-async def _load_invited_room(link: InvitationLink, room: str, person: str | None, services: Services) -> RoomHistory:
+async def _load_invited_room(link: InvitationLink, room: str, person: str | None, services: Services) -> RoomView:
     """Return one of a link's rooms, in which a person has a seat or may ask for one.
 
     Raises RequestError (409) if the link does not lead there, the room is full, or they were removed or declined.
@@ -310,18 +310,18 @@ async def _load_invited_room(link: InvitationLink, room: str, person: str | None
     if room not in link.rooms:
         raise RequestError("This question is no longer open.", 409, "Follow the link again to see any others.")
 
-    history = await load_history(room, services)
-    config = history.get_config()
+    view = await services.rooms.view(room, Reader(person))
+    config = view.config
     if person in config.proposal.participants:
-        return history
+        return view
 
-    if person and was_removed(person, history.get_submissions().list_input(person)):
+    if view.own.was_removed:
         raise RequestError("You can no longer join this room.", 409, _ASK_SENDER)
     request = await services.seats.find_request(room, person or "")
     if request and request.is_declined:
         raise RequestError("The organiser has not let you in.", 409, _ASK_SENDER)
     check_can_join(config)
-    return history
+    return view
 
 
 def find_link_base(settings: Settings, base_url: str) -> str:

@@ -10,33 +10,26 @@ from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from ingestion.events.chunking import find_provenance
 from memory.journal.project_context import MessageStore, StoredMessage
-from negotiation.journal import build_submission_events
+from negotiation.commands import CorrectNote, HideMessage, PostComment, RequestPass, SendPosition
 from negotiation.messages import (
-    build_comment_events,
     build_reply_error,
     compose_message,
-    write_comment,
-    write_hiding,
-    write_note,
-    write_position,
-    write_withdrawal,
 )
-from negotiation.state import RoomHistory
-from parley.errors import ClosingConflict, RequestError
+from negotiation.own_view import OwnView
+from negotiation.view import RoomView
+from negotiation.visibility import Reader
+from parley.errors import RequestError
 from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
-from parley.identity import PersonId, RoomId, new_transaction, project_address, room_address
+from parley.identity import PersonId, RoomId, new_transaction, project_address
 from parley.journal import NewEvent, StoredEvent, has_event, select, select_events
 from parley.people import Person
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_hiding_events, build_message_events, build_withdrawal_events
 from parley.profile.extraction import Author, SourceText
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source, Withdrawal
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
 from parley.rooms.public import PublicMessage, publish_message
-from parley.rooms.submissions import NoteCorrected, PassRequested
-from serving.api.choices import next_event_time
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
-from serving.api.rooms import load_history
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import (
@@ -227,7 +220,7 @@ async def _write_message(
 
     await require_member(services, body.person, project)
     person = await services.adapters.registry.get_person(body.person)
-    at = await next_event_time(services, person.uid)
+    at = await services.next_event_time(person.uid)
     pasted = await asyncio.to_thread(_find_pasted, body.text, person, at)
     return build_message_events(project, message, at, [str(earlier.id) for earlier in context], pasted)
 
@@ -344,17 +337,17 @@ async def post_room_message(
     person = body.person or access.caller.person
     if person is None:
         raise RequestError("Nobody is signed in, so the message has no author.", 422, "Give `person`.")
-    history = await load_as_participant(id, person, services)
-    return await _post(write_comment(history, person, body.text, body.replies_to, idempotency_key), history, services)
+    return await _post(id, PostComment(person, body.text, body.replies_to, idempotency_key), services)
 
 
 @route("GET /rooms/{id}/messages/{message}/entries", errors=[404])
 @operation(ANY_PERSON)
 async def list_message_entries(services: Services, access: Access, id: Uid, message: str) -> list[Source]:
     """List the entries that your twin used for a position or a reply, and could say again."""
-    history = RoomHistory(await services.adapters.journal.read_room(room_address(id)))
-    author = write_withdrawal(history, message, access.caller.person).person
-    used = history.debate.collect_used(message)
+    own = await _view_own_part(id, services, access)
+    withdrawal = own.write_withdrawal(message)
+    author = withdrawal.person
+    used = own.collect_used_entries(withdrawal)
     return await services.twin(author).call(ProfileEditor.list_wordings, used) if author and used else []
 
 
@@ -368,11 +361,11 @@ async def withdraw_room_message(
     What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
     With `keep_back`, the entries that it used become private in all your projects: see `list_message_entries`.
     """
-    history = RoomHistory(await services.adapters.journal.read_room(room_address(id)))
-    withdrawal = write_withdrawal(history, message, access.caller.person)
-    await _append(withdrawal, history, services)
+    own = await _view_own_part(id, services, access)
+    withdrawal = own.write_withdrawal(message)
+    await services.rooms.submit(id, withdrawal)
     if keep_back and withdrawal.person:
-        await services.twin(withdrawal.person).call(ProfileEditor.keep_back, history.debate.collect_used(message))
+        await services.twin(withdrawal.person).call(ProfileEditor.keep_back, own.collect_used_entries(withdrawal))
 
 
 @route("POST /rooms/{id}/messages/{message}/hide", status=204, errors=[404])
@@ -382,8 +375,7 @@ async def hide_room_message(services: Services, access: Access, id: Uid, message
 
     Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
     """
-    history = await load_history(id, services)
-    await _append(write_hiding(history, message), history, services)
+    await services.rooms.submit(id, HideMessage(message))
 
 
 @route("PUT /rooms/{id}/positions/{uid}", errors=[404, 409])
@@ -393,16 +385,14 @@ async def send_position(services: Services, access: Access, id: Uid, uid: Uid, b
 
     It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
     """
-    history = await load_as_participant(id, uid, services)
-    return await _post(write_position(history, uid, body.text), history, services)
+    return await _post(id, SendPosition(uid, body.text), services)
 
 
 @route("PUT /rooms/{id}/notes/{uid}", status=204, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"), limit="comments")
 async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, body: RoomNoteIn) -> None:
     """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
-    history = await load_as_participant(id, uid, services)
-    await _append(write_note(history, uid, body.text), history, services)
+    await services.rooms.submit(id, CorrectNote(uid, body.text))
 
 
 @route("POST /rooms/{id}/passes", status=204, errors=[404, 409])
@@ -412,49 +402,19 @@ async def request_pass(services: Services, access: Access, id: Uid) -> None:
 
     Any participant may ask. After three passes, only the organiser may.
     """
-    if await access.manages_room(id):
-        await _append(PassRequested(), await load_history(id, services), services)
-    else:
-        history = await load_as_participant(id, access.caller.person, services)
-        await _append(PassRequested(person=access.caller.person), history, services)
+    await services.rooms.submit(id, RequestPass(access.caller.person, is_organiser=await access.manages_room(id)))
 
 
-async def load_as_participant(room: str, person: str | None, services: Services) -> RoomHistory:
-    """Return a room's history, or raise RequestError (409) if the person has no seat in it."""
-    history = await load_history(room, services)
-    if person not in history.get_config().proposal.participants:
-        raise RequestError(
-            "Only the room's participants take part in its debate.", 409, "Join it, or ask its organiser."
-        )
-    return history
+async def _post(room: str, command: PostComment | SendPosition, services: Services) -> PublicMessage:
+    """Submit a message to a room, and return it as its author sees it."""
+    view = await services.rooms.view(room)
+    message = (await services.rooms.submit(room, command)).submission
+    assert isinstance(message, Message)
+    return publish_message(message, view.config.proposal.get_name(message.person), message.person)
 
 
-async def _post(message: Message, history: RoomHistory, services: Services) -> PublicMessage:
-    """Store a message in a room, and return it as its author sees it."""
-    await _append(message, history, services)
-    return publish_message(message, history.get_config().proposal.get_name(message.person), message.person)
-
-
-async def _append(
-    said: Message | NoteCorrected | Withdrawal | PassRequested, history: RoomHistory, services: Services
-) -> None:
-    """Store a contribution to a room's debate, and start the room unless it is only a comment.
-
-    If the room has closed meanwhile, this tries again with its new history.
-    """
-    room = history.get_config().proposal.room
-    clock = services.adapters.clock
-    if isinstance(said, PassRequested):
-        events = build_submission_events(history, said, f"pass:{len(history.debate.passes)}:{bool(said.person)}", clock)
-    else:
-        events = build_comment_events(history, said, clock)
-    if not events:
-        return
-
-    try:
-        await services.adapters.journal.append(events, new_transaction())
-    except ClosingConflict:
-        await _append(said, await load_history(room, services), services)
-    else:
-        if said.kind != "comment":  # That waits for the next pass.
-            await services.hosts.start_room(room)
+async def _view_own_part(room: str, services: Services, access: Access) -> OwnView:
+    """Return the caller's part in a room. Anybody may ask, so a missing room looks like an empty one."""
+    reader = Reader(access.caller.person)
+    view = await services.rooms.find(room, reader) or RoomView([], reader)
+    return view.own

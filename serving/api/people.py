@@ -5,21 +5,18 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field, ValidationError
 
-from negotiation.state import RoomHistory
 from parley.cost import Cost
 from parley.errors import RequestError
-from parley.identity import PersonId, Title, new_transaction
+from parley.identity import PersonId, Title, new_transaction, parse_owner
 from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.api.notifications import EmailSettingsOut, load_email_settings
 from serving.api.operation import operation, route
-from serving.api.participants import vacate_seat
 from serving.api.projects import ProjectIn, ProjectOut, describe_project
 from serving.api.schema import Schema, Uid, convert_validation_error
-from serving.api.submissions.recording import submit
+from serving.api.submissions.seats import vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
-from serving.room_index import read_rooms
 from serving.services import Services
 
 _Discard = Annotated[
@@ -176,9 +173,11 @@ async def _leave_rooms(project: str, departure: Left | Removed, services: Servic
     person = departure.person
     streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
 
-    async for events in read_rooms(journal, streams):
-        history = RoomHistory(events)
-        if cancels_own_rooms and history.get_config().opened_by == person:
-            await submit(RoomCancelled(), history, services)
+    for stream in streams:
+        view = await services.rooms.find(parse_owner(stream))
+        if view is None:
+            continue
+        if cancels_own_rooms and view.config.opened_by == person:
+            await services.rooms.submit(view.id, RoomCancelled())
         else:
-            await vacate_seat(departure, history, services)
+            await vacate_seat(departure, view.id, services)

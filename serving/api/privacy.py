@@ -11,7 +11,8 @@ from actors.rating.advice_text import describe_certainty
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
-from negotiation.state import CountState, RoomHistory
+from negotiation.view import RoomView
+from negotiation.visibility import Reader
 from parley.attributes import LimitStatus
 from parley.identity import ProjectId, RoomId, new_transaction, sanitize_title
 from parley.options import Option
@@ -24,11 +25,10 @@ from parley.rooms.question import RoomQuestion, format_option
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
-from serving.api.room_view import RoomView
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.room_index import ListedRoom, query_rooms, read_listed_room
+from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
 
 _MAX_CHECKED_ROOMS = 10
@@ -114,42 +114,25 @@ async def change_disclosure(services: Services, access: Access, uid: Uid, id: Ui
 
 async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list[OwnRating]:
     """List a twin's score for each candidate, with its evidence, for its own person alone."""
-    history = view.history
-    record = history.last_count
-    if uid not in record.ballots:
+    rated = view.own.list_ratings()
+    if not rated:
         return []
 
-    ratings = record.ballots[uid].index_ratings()
-    ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
+    ids = {id for _, _, rating in rated for id in _collect_evidence(rating)}
     evidence = await load_evidence(services.adapters, uid, sorted(ids))
     descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
 
-    hidden = history.debate.list_hidden_ids()
-    lost = history.find_lost_candidates(record)
-    explanations = await services.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
+    explanations = await services.twin(uid).call(Twin.load_explanations, view.id, view.own.list_hidden_messages())
     reasons = [OwnReason(description=descriptions.get(cited.id, ""), evidence=cited) for cited in evidence]
-
-    own_ratings = []
-    for issue in history.build_proposal(record).issues:
-        explained = explanations.get(issue.name, {})
-        for candidate in issue.candidates:
-            rating = ratings.get((issue.name, candidate.id))
-            if rating is not None and candidate.id not in lost:
-                own_ratings.append(_present_rating(issue.name, candidate.label, rating, reasons, explained))
-    return own_ratings
+    return [
+        _present_rating(issue, label, rating, reasons, explanations.get(issue, {})) for issue, label, rating in rated
+    ]
 
 
 async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[OwnVeto]:
     """List a person's vetoes in the latest result, with the file and quote behind each, for them alone."""
-    counted = view.history.published
-    if counted is None or counted.result is None:
-        return []
-
-    hidden = {option.id for option in counted.options if view.shown.publish_option(option) is None}
-    hidden.update(view.history.find_lost_candidates(counted))
-    own = [cast for cast in counted.result.tally.vetoes if cast.person == uid and cast.option not in hidden]
-
+    own = view.own.list_vetoes()
     ids = filter(is_journal_id, {cast.veto.evidence_id for cast in own})
     evidence = {cited.id: cited for cited in await load_evidence(services.adapters, uid, ids)}
     return [OwnVeto(option=cast.option, label=cast.label, evidence=evidence.get(cast.veto.evidence_id)) for cast in own]
@@ -211,9 +194,10 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     notices: list[Notice] = []
     descriptions = describe_entries(profile)
     if uid in closing.not_attending:
-        record = RoomHistory(await read_listed_room(services.adapters.journal, room.stream)).decision
-        if record and uid in record.list_vetoers(winner):
-            notices.append(await _report_overruled(uid, record, proposal, winner, services))
+        view = await services.rooms.find(proposal.room, Reader(uid))
+        limit = view.own.find_overruled_limit(winner) if view else None
+        if limit is not None:
+            notices.append(await _report_overruled(uid, limit, proposal, winner, services))
 
     for entry in await services.twin(uid).call(Twin.check_unused, proposal, winner):
         text = (
@@ -227,13 +211,8 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     return notices
 
 
-async def _report_overruled(
-    uid: str, record: CountState, proposal: RoomQuestion, winner: Option, services: Services
-) -> Notice:
-    """Build the notice that a room chose an option which the person had vetoed."""
-    ballot = record.counted.get(uid)
-    rating = ballot and ballot.find_rating(winner.id)
-    entry = rating.veto.evidence_id if rating and rating.veto else ""
+async def _report_overruled(uid: str, entry: str, proposal: RoomQuestion, winner: Option, services: Services) -> Notice:
+    """Build the notice that a room chose an option which the person had vetoed, for the limit with the ID `entry`."""
     descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
 

@@ -1,7 +1,7 @@
 """Projects: their members and planners, and the context that binds their rooms and recommendations."""
 
 from collections.abc import Sequence
-from contextlib import suppress
+from functools import partial
 from typing import Annotated, NamedTuple, Self
 from urllib.parse import urljoin
 
@@ -12,11 +12,9 @@ from memory.journal.listings import list_invitees
 from memory.journal.planners import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
-from negotiation.journal import build_submission_event
 from negotiation.names import distinguish_names
-from negotiation.state import RoomHistory
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
-from parley.errors import ClosingConflict, RequestError
+from parley.errors import RequestError
 from parley.events.project import NoteAdded
 from parley.identity import (
     MAX_MEMBERS,
@@ -26,9 +24,10 @@ from parley.identity import (
     Title,
     derive_id,
     new_transaction,
+    parse_owner,
     project_address,
 )
-from parley.journal import NewEvent, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.people import Project
 from parley.posts import PLANNER
 from parley.rooms.submissions import ContextChanged
@@ -37,7 +36,6 @@ from serving.api.schema import FreeText, Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.room_index import read_rooms
 from serving.services import Services
 
 PlannerId = Annotated[str, Field(pattern=r"^[!-~]{1,255}$")]
@@ -273,10 +271,8 @@ async def erase_context(services: Services, access: Access, id: Uid, note: Uid) 
     await editor.require_may_remove(project_address(id), [note], services.adapters.journal.query_events)
 
     receipt = await services.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
-    while True:
-        with suppress(ClosingConflict):
-            await services.adapters.journal.append(await _build_recounts(id, services), new_transaction())
-            return receipt
+    await services.rooms.submit_to_all(await _list_open_rooms(id, services), ContextChanged())
+    return receipt
 
 
 class _Editor(NamedTuple):
@@ -314,9 +310,9 @@ async def _store_entry(
     stream = project_address(project)
     transaction = new_transaction()
     new = NewEvent(stream=stream, key=f"context:{transaction}", occurred_at=services.adapters.clock.now(), event=note)
-    recounts = [] if note.is_description else await _build_recounts(project, services)
+    rooms = [] if note.is_description else await _list_open_rooms(project, services)
 
-    async def decide(query: EventQuery) -> Sequence[NewEvent]:
+    async def decide(recounts: Sequence[NewEvent], query: EventQuery) -> Sequence[NewEvent]:
         """Return the events to append: an existing copy of the note, or else the note and the recounts."""
         current = select(await query("current_notes", stream=stream, slot=note.slot, id=supersedes), NoteAdded)
         for stored in current:
@@ -330,10 +326,11 @@ async def _store_entry(
         await editor.require_may_remove(stream, replaced, query)
         return [new.replace(event=note.replace(replaces=replaced)), *recounts]
 
-    try:
-        return str((await services.adapters.journal.transact(stream, decide, transaction))[0].id)
-    except ClosingConflict:
-        return await _store_entry(project, note, supersedes, editor, services)
+    async def commit(recounts: Sequence[NewEvent]) -> list[StoredEvent]:
+        return await services.adapters.journal.transact(stream, partial(decide, recounts), transaction)
+
+    entry, *_ = await services.rooms.submit_to_all(rooms, ContextChanged(), commit)
+    return str(entry.id)
 
 
 def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
@@ -356,15 +353,7 @@ def _derive_slot(text: str, value: ContextValue | None) -> str:
             return derive_id("text", text, value.model_dump_json() if value else "").hex
 
 
-async def _build_recounts(project: str, services: Services) -> Sequence[NewEvent]:
-    """Build the events that make a project's open rooms count again, because its context has changed.
-
-    Appending them raises ClosingConflict if one of the rooms has closed meanwhile.
-    """
-    journal = services.adapters.journal
-    clock = services.adapters.clock
-    key = new_transaction()
-    rooms = await journal.find_rooms("open_rooms", projects=[project], person=None)
-    histories = [RoomHistory(events) async for events in read_rooms(journal, rooms)]
-    still_open = [history for history in histories if history.status == "open"]
-    return [build_submission_event(ContextChanged(), key, history, clock) for history in still_open]
+async def _list_open_rooms(project: str, services: Services) -> list[str]:
+    """List the IDs of a project's open rooms."""
+    streams = await services.adapters.journal.find_rooms("open_rooms", projects=[project], person=None)
+    return [parse_owner(stream) for stream in streams]

@@ -84,8 +84,8 @@ async def get_proposal_status(
 
     asked = rooms[0].asked
     view = await load_room(asked.room, services, access, person, with_past=as_of is not None)
-    at = as_of or max(services.adapters.clock.now(), view.events[-1].occurred_at)
-    version = max((stored.version for stored in view.events if stored.occurred_at <= at), default=1)
+    at = as_of or max(services.adapters.clock.now(), view.changed_at)
+    version = view.find_version(at) or 1
     state = view.rewind_to(version).build_state()
 
     facts = []

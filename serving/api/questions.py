@@ -22,13 +22,14 @@ from serving.api.decisions import confirm_supersession
 from serving.api.import_review import describe_authorship, group_speakers, list_replacements
 from serving.api.messages import PositionIn, send_position, withdraw_room_message
 from serving.api.operation import operation, route
-from serving.api.participants import add_participant, name_waiting, remove_participant
+from serving.api.participants import add_participant, remove_participant
 from serving.api.profile_view import list_twin_questions, load_evidence
 from serving.api.releases import answer_release, ask_about_releases
+from serving.api.rooms import SubmissionOut
 from serving.api.schema import Offset, PageSize, Uid
 from serving.api.set_aside import ask_about_set_aside, try_again
 from serving.api.submissions.changes import CloseIn, close_room, reopen_room
-from serving.api.submissions.recording import SubmissionOut
+from serving.api.submissions.seats import name_waiting
 from serving.api.submissions.stale_limits import STALE_NOTICE, find_stale_limits
 from serving.api.submissions.votes import AnswerIn, answer_room
 from serving.api.uploads import DocumentChangeIn, change_document

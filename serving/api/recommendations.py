@@ -40,7 +40,6 @@ from parley.rooms.recommendations import Advice, RecommendationRecord, Recommend
 from parley.system.log import bind_scope
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
-from serving.api.choices import build_decision_events, next_event_time
 from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
 from serving.api.planning import MAX_ASKED, ask_each
@@ -179,7 +178,7 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
             raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
-        rated = record_scores(record, body.ratings, body.why or "", await next_event_time(services, uid))
+        rated = record_scores(record, body.ratings, body.why or "", await services.next_event_time(uid))
         return await _save_choice(rated, "", record, uid, services)
 
     text = " ".join((body.option or body.words or "").split())
@@ -189,7 +188,7 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
     if label is None and any(contains_words(text, shown) for shown in labels):  # such as "anything but pizza"
         raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
 
-    decision = record_choice(record, label or text, body.why or "", await next_event_time(services, uid))
+    decision = record_choice(record, label or text, body.why or "", await services.next_event_time(uid))
     own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
     return await _save_choice(decision, own_words, record, uid, services)
 
@@ -201,7 +200,7 @@ async def _save_choice(
 
     `own_words` is their own description of the choice, if any, from which the twin extracts entries.
     """
-    events = await build_decision_events(services, uid, decision, own_words)
+    events = await services.learner.build_choice_events(uid, decision, own_words)
     await services.adapters.journal.append(events, new_transaction())
 
     chosen = decision.best.label if decision.best.score > NO_OPINION else None

@@ -7,13 +7,15 @@ from pydantic import ConfigDict, Field
 
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
+from negotiation.seats import require_speaker
+from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.profile.sources import identify_connection
 from parley.rooms.outcomes import Question
-from serving.api.messages import load_as_participant, request_pass
+from serving.api.messages import request_pass
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.schema import Offset, PageSize, Schema, Uid
@@ -56,10 +58,10 @@ async def list_releases(
         releases = await _load_releases(services, uid)
         return releases[offset : offset + limit]
 
-    history = await load_as_participant(room, uid, services)
-    opening = history.debate.openings.get(uid)
-    noted = [source.id for source in opening.note] if opening else []
-    releases = await services.twin(uid).call(ProfileEditor.list_room_releases, history.get_config().proposal, noted)
+    view = await services.rooms.view(room, Reader(uid))
+    require_speaker(view.config, uid)
+    noted = view.own.list_noted_entries()
+    releases = await services.twin(uid).call(ProfileEditor.list_room_releases, view.config.proposal, noted)
     releases.sort(key=lambda release: not release.is_relevant)
     return _name_connections(releases[offset : offset + limit], await _list_connections(services, uid))
 
@@ -87,14 +89,15 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
 
     The twins then debate again, if the room is open and you may ask for another pass. The release holds either way.
     """
-    history = await load_as_participant(id, uid, services)
+    view = await services.rooms.view(id)
+    require_speaker(view.config, uid)
     await _require_source(services, uid, source)
-    project = history.get_config().proposal.project
+    project = view.config.proposal.project
     is_member = project in await services.adapters.registry.get_memberships(uid)
     change = ReleaseChanged(source=source, projects={project: True}, room=None if is_member else id)
     await services.twin(uid).call(ProfileEditor.change_release, change, new_transaction())
 
-    if history.get_config().has_debate:
+    if view.config.has_debate:
         try:
             await request_pass(services, access, id)
         except RequestError as refusal:

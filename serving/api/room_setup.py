@@ -11,20 +11,17 @@ from negotiation.config import (
     make_parse_request,
 )
 from negotiation.context.reader import ContextReader, build_context, fit_prompt, inherit_context, list_decision_ids
-from negotiation.journal import find_opening
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.reading import parse_plan
-from negotiation.state import RoomHistory
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RequestError
-from parley.identity import room_address
+from parley.identity import parse_owner
 from parley.issues.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from parley.system.log import bind_scope
 from serving.project_context import DecisionQuery, add_unnamed
-from serving.room_index import read_stream
 from serving.services import Services
 
 _MAX_CONTEXT_NOTES = 50
@@ -67,15 +64,15 @@ async def configure_plan(
     parsed = await parse_plan(plan, make_parse_request(request, environment), services.adapters.model, previous)
     config = _build_review_config(request, environment, parsed)
     if previous:
-        history = RoomHistory(await read_stream(services.adapters.journal, room_address(previous.room)))
-        config = config.replace(proposal=inherit_context(config.proposal, history.get_config().proposal))
+        reviewed = await services.rooms.view(previous.room)
+        config = config.replace(proposal=inherit_context(config.proposal, reviewed.config.proposal))
     await _require_earlier_voters(config, environment, services)
     return config
 
 
 async def load_plan_proposal(room: str, project: str, services: Services) -> RoomQuestion:
     """Return this room's question. Raises RequestError (404) unless the room reviews a plan of the project."""
-    proposal = await _find_plan(room_address(room), services)
+    proposal = await _find_plan(room, services)
     if proposal is None or proposal.project != project:
         raise RequestError(f"{project} has no plan {room!r}.", 404, "Give the `room_id` that POST /plans returned.")
     return proposal
@@ -163,13 +160,13 @@ def _build_review_config(request: RoomRequest, environment: RoomEnvironment, par
 async def _find_latest_plan(project: str, services: Services) -> RoomQuestion | None:
     """Return the question of the project's latest room that reviews a plan, or None if there is none."""
     streams = await services.adapters.journal.find_rooms("latest_plan_room", project=project)
-    return await _find_plan(streams[0], services) if streams else None
+    return await _find_plan(parse_owner(streams[0]), services) if streams else None
 
 
-async def _find_plan(stream: str, services: Services) -> RoomQuestion | None:
-    """Return the question of the room at this address, or None unless that room reviews a plan."""
-    opening = await find_opening(services.adapters.journal, stream)
-    proposal = opening.event.config.proposal if opening else None
+async def _find_plan(room: str, services: Services) -> RoomQuestion | None:
+    """Return the question of the room with this ID, or None unless that room reviews a plan."""
+    view = await services.rooms.find(room)
+    proposal = view.opening.proposal if view else None
     return proposal if proposal and proposal.plan else None
 
 

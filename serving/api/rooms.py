@@ -2,7 +2,7 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import aclosing
 from dataclasses import replace
 from datetime import datetime
@@ -11,30 +11,26 @@ from typing import Annotated, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from actors.twin import Twin
 from memory.accounts.links import put_room_to_links
 from memory.journal.project_context import MessageStore
 from memory.journal.receipts import RoomTask
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import build_guest_seats, build_opening
-from negotiation.lifecycle import has_begun
-from negotiation.outcomes.conflicts import find_conflict
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.record import format_markdown
-from negotiation.state import RoomHistory
+from negotiation.reopening import Role
+from negotiation.seats import require_seat
 from negotiation.understanding import Understanding, describe_understanding
+from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.attributes import RoomRules, Topic
 from parley.errors import RequestError
-from parley.events.room import RoomOpened
 from parley.identity import PersonId, ProjectId, RoomId, derive_id, new_transaction, room_address
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.options import Goal
-from parley.posts import build_question_events
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.question import RoomQuestion
@@ -43,7 +39,6 @@ from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
 from serving.api.room_setup import configure_room, require_group
-from serving.api.room_view import RoomState, RoomView, identify_reader
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import (
@@ -58,7 +53,7 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.room_index import ListedRoom, query_rooms, read_stream
+from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
 
 GOAL_DESCRIPTION = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
@@ -181,6 +176,14 @@ class RoomOut(Schema):
     understanding: Understanding
 
 
+class SubmissionOut(Schema):
+    """An accepted submission."""
+
+    id: str | None = Field(
+        description="Its event ID, or null if it had no effect. It has been counted once the room's phase is `done`."
+    )
+
+
 class RoomSummary(Schema):
     """A room in a list."""
 
@@ -196,43 +199,6 @@ class RoomSummary(Schema):
     best_guess: bool
     winner: str | None
     decision: str = Field(description="The result of its last closing, in the record's words. Empty before the first.")
-
-
-async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> bool:
-    """Return whether the room is closed, and the caller's role alone lets them reopen it.
-
-    Its organiser always may. A member with a seat may if the twins closed it without waiting for people, and the
-    decided time has not begun.
-    """
-    if history.status != "closed":
-        return False
-
-    proposal = history.get_config().proposal
-    person = access.caller.person
-    if await access.manages_room(proposal.room):
-        return True
-    if person is None or person not in proposal.participants or has_begun(history, now):
-        return False
-    return history.closed_by == "twins" and await access.can_access("project", [proposal.project])
-
-
-async def require_may_reopen(history: RoomHistory, access: Access, services: Services) -> None:
-    """Raise RequestError (403) if the room is closed and the caller may not reopen it.
-
-    They may if `may_reopen` says so, if their twin finds that the decision breaks a hard limit or, until the decided
-    time begins, if they have yet to answer whether an option is possible for them.
-    """
-    person = access.caller.person or ""
-    now = services.adapters.clock.now()
-    if history.status != "closed" or await may_reopen(history, access, now):
-        return
-    if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
-        return
-
-    conflict = await find_conflict(history, person, partial(services.twin(person).call, Twin.find_conflicts), now)
-    if conflict is None or not conflict.is_hard:
-        advice = "Ask its organiser. If its result is not possible for you, tell your twin why: then you may reopen it."
-        raise RequestError("You may not reopen this room.", 403, advice)
 
 
 @route("POST /rooms", status=202, errors=[400, 404], core=True)
@@ -307,7 +273,7 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
 
     Raises RequestError if it is missing (404), or if the request names another project or any participants (422).
     """
-    asked = (await load_history(room, services)).get_config().proposal
+    asked = (await services.rooms.view(room)).config.proposal
     if asked.project != body.project:
         raise RequestError("That room belongs to another project.", 422, f"Give the project {asked.project!r}.")
     if body.participants:
@@ -347,28 +313,27 @@ async def create_room(
     transaction = new_transaction()
 
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
-        stored = await services.adapters.journal.read(room_address(room), limit=1) if key else []
-        if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
-            config = await configure(room)
-            await access.spend("new rooms")
-            if access.caller.person:
-                config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
-            else:
-                config = config.replace(opener=identify_caller(access.caller))
+        if key and (existing := await services.rooms.find(room)):  # A retry is not parsed again.
+            return await services.rooms.open(existing.opening)
 
-            if follows:
-                stored = await _store_follow_up(config, follows, services, access, transaction)
-            else:
-                events = [build_opening(config), *build_question_events(config)]
-                stored = await services.adapters.journal.append(events, transaction)
-        await services.hosts.start_room(room)
-    return stored[0].narrow(RoomOpened).event.config
+        config = await configure(room)
+        await access.spend("new rooms")
+        if access.caller.person:
+            config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
+        else:
+            config = config.replace(opener=identify_caller(access.caller))
+
+        if follows:
+            return await _open_follow_up(config, follows, services, access, transaction)
+        return await services.rooms.open(
+            config, commit=partial(services.adapters.journal.append, transaction_id=transaction)
+        )
 
 
-async def _store_follow_up(
+async def _open_follow_up(
     config: RoomConfig, earlier: str, services: Services, access: Access, transaction: str
-) -> list[StoredEvent]:
-    """Store a new room, seat the guests of the `earlier` one, and put it to the caller's links to that one.
+) -> RoomConfig:
+    """Open a new room, seat the guests of the `earlier` one, and put it to the caller's links to that one.
 
     It is one transaction, so a retry grants nothing. Raises RequestError (409) if one of its people has lost access
     while the question was read.
@@ -380,16 +345,15 @@ async def _store_follow_up(
         raise RequestError("One of these people has just left or been removed.", 409, "Ask again.")
     links = access.select_own_links(await services.links.list_for_room(earlier))
 
-    async def build_events(_: object) -> list[NewEvent]:
-        """Build the room's first events."""
-        return [build_opening(config), *build_guest_seats(config, guests), *build_question_events(config)]
-
     async def put_to_links(connection: Connection, _: object) -> None:
         """Put the room to the links, unless it is written for members only."""
         if config.proposal.admits_guests:
             await put_room_to_links(connection, room, links)
 
-    return await services.adapters.journal.transact(room_address(room), build_events, transaction, put_to_links)
+    async def commit(events: Sequence[NewEvent]) -> list[StoredEvent]:
+        return await services.adapters.journal.append_with(events, put_to_links, transaction)
+
+    return await services.rooms.open(config, guests=guests, commit=commit)
 
 
 @route("GET /rooms/{id}", errors=[404], core=True)
@@ -408,25 +372,26 @@ async def get_room(
             await wait_for_room(services, access, id, wait_s)
     view = await load_room(id, services, access, person, with_past=as_of is not None)
     if as_of:
-        versions = [stored.version for stored in view.events if stored.occurred_at <= as_of]
-        if not versions:
+        version = view.find_version(as_of)
+        if version is None:
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
-        view = view.rewind_to(versions[-1])
+        view = view.rewind_to(version)
 
     state = view.build_state()
-    state.you.may_manage = await access.manages_room(id)
+    role = await identify_role(view.config, access)
+    state.you.may_manage = role == "organiser"
     if state.you.may_manage:
         cost = await services.adapters.ledger.get_room_cost(id)
         state.you.cost = cost if access.caller.owner else cost.round_up()
-    state.you.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
+    state.you.may_reopen = not as_of and view.own.may_reopen(role, services.adapters.clock.now())
     if as_of:
         return state
 
     if state.status == "closed":
         state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
-            view.history.get_config().proposal, with_quotes=not state.you.is_guest
+            view.config.proposal, with_quotes=not state.you.is_guest
         )
-    if not view.history.is_settled:
+    if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
         state.progress.text = _PROGRESS.get(state.phase, "Counting") + ending
@@ -437,7 +402,7 @@ async def get_room(
 @operation(in_room("id"))
 async def stream_room_events(services: Services, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
     """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
-    reader = await identify_reader((await load_history(id, services)).get_config(), access)
+    reader = await identify_reader((await services.rooms.view(id)).config, access)
     return _follow_while_allowed(id, _follow_events(id, after, reader, services), access)
 
 
@@ -466,18 +431,18 @@ async def _follow_events(room: str, after: int, reader: Reader, services: Servic
     seen = 0
 
     async for _ in services.notifier.watch(address):
-        if not (head := await journal.head(address)):
-            return
-        if head == seen or not (events := await read_stream(journal, address)):
+        if seen and await journal.head(address) == seen:
             continue
+        view = await services.rooms.find(room, reader, with_past=True)
+        if view is None:
+            return
 
-        view = RoomView(events, reader)
-        for name, stored in view.list_observable()[after:]:
+        for name, frame in view.list_frames(after):
             after += 1
-            if (published := view.publish_event(stored)) is not None:
-                yield StreamEvent(name, published.model_dump(mode="json"), str(after))
-        seen = view.history.version
-        if view.history.is_settled:
+            if frame is not None:
+                yield StreamEvent(name, frame.model_dump(mode="json"), str(after))
+        seen = view.version
+        if view.is_settled:
             return
 
 
@@ -515,40 +480,49 @@ async def load_room(
         person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
         with_past: Also load superseded counts in full, to show the room as it was.
     """
-    view = RoomView(await load_room_events(id, services, with_past=with_past))
-    view.reader = await identify_reader(view.history.get_config(), access, person)
+    view = await services.rooms.view(id, with_past=with_past)
+    view.reader = await identify_reader(view.config, access, person)
     return view
+
+
+async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
+    """Return the caller as a room's reader: who they are, whether they opened it or have a seat, and if as a guest.
+
+    Only the owner of a server without sign-in may read it as another `person`.
+
+    Raises:
+        RequestError: 403 if somebody else names a person who they are not.
+    """
+    caller = access.caller
+    if caller.owner:
+        return Reader(person, insider=True)
+    if person not in (None, caller.person):
+        raise RequestError("You can read a room only as yourself.", 403, "Leave `person` out.")
+    is_opener = config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
+    is_insider = is_opener or caller.person in config.proposal.participants
+    return Reader(caller.person, insider=is_insider, is_guest=await access.is_guest(config.proposal.project))
+
+
+async def identify_role(config: RoomConfig, access: Access) -> Role:
+    """Return the role of a caller who may read a room."""
+    if await access.manages_room(config.proposal.room):
+        return "organiser"
+    return "guest" if await access.is_guest(config.proposal.project) else "member"
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:
     """Return a room as this person may see it. Raises RequestError (404) if it is missing, or they have no seat."""
-    view = RoomView(await load_room_events(id, services), Reader(person, insider=True))
-    if person not in view.history.get_config().proposal.participants:
-        raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    view = await services.rooms.view(id, Reader(person, insider=True))
+    require_seat(view.config, person)
     return view
-
-
-async def load_history(id: str, services: Services) -> RoomHistory:
-    """Return a room's whole state, which no reader may see as it is. Raises RequestError (404)."""
-    return RoomHistory(await load_room_events(id, services))
-
-
-async def load_room_events(id: str, services: Services, *, with_past: bool = False) -> list[StoredEvent]:
-    """Return a room's events, or raise RequestError (404). Superseded counts are complete only `with_past`."""
-    journal = services.adapters.journal
-    address = room_address(id)
-    events = await (read_stream(journal, address) if with_past else journal.read_room(address))
-    if not events:
-        raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
-    return events
 
 
 @operation(is_self("uid") & in_room("id"))
 async def view_own_room(services: Services, access: Access, id: str, uid: str) -> RoomView:
     """Return a room with one participant's own ballot."""
-    events = (await load_own_room(uid, id, services)).events
-    is_guest = await access.is_guest(events[0].narrow(RoomOpened).event.config.proposal.project)
-    return RoomView(events, Reader(uid, insider=True, is_guest=is_guest))
+    view = await load_own_room(uid, id, services)
+    view.reader = replace(view.reader, is_guest=await access.is_guest(view.config.proposal.project))
+    return view
 
 
 @operation(in_room("id"))

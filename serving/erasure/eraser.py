@@ -25,8 +25,7 @@ from actors.profile.memories import build_memories, make_style_memory_id, make_v
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.rows import InvalidEventError
-from parley.errors import RequestError, ServerError, SyncError, translate_errors
+from parley.errors import InvalidEventError, RequestError, ServerError, SyncError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
 from parley.ports import FactGraph, MemoryStore
 from parley.settings import BASE_FOLDER, REPOSITORY

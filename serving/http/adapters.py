@@ -9,6 +9,7 @@ from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Respons
 from fastapi.responses import PlainTextResponse, StreamingResponse
 
 from memory.journal.uploads import ReadingChoice
+from negotiation.view import ActionOut
 from parley.identity import UID_PATTERN
 from parley.people import Person
 from parley.rooms.public import FailureFrame, Frame, MessageFrame, ResultFrame, RoundFrame, SubmissionFrame
@@ -31,7 +32,6 @@ from serving.api.messages import ProjectMessage
 from serving.api.operation import Operation
 from serving.api.personal_data import ImportOut
 from serving.api.releases import MAX_PROJECTS, RELEASE_TO
-from serving.api.room_view import ActionOut
 from serving.api.schema import Problem, Schema, Uid
 from serving.api.sessions import ServerOut, SignInEmailIn, SignInIn
 from serving.api.uploads import UploadOut, UploadStatus

@@ -11,9 +11,9 @@ from a2a.utils.task import validate_page_size
 
 from memory.journal.receipts import RoomTask
 from negotiation.record import format_markdown
+from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from serving.api.room_view import RoomState
 from serving.api.rooms import find_room_task, get_room, list_room_tasks
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.reports import report_room

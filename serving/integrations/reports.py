@@ -6,6 +6,7 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 from collections.abc import Iterable, Sequence
 
 from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotRow
+from negotiation.view import RoomState
 from parley.people import Project
 from parley.rooms.outcomes import Question
 from parley.rooms.public import DatedTask, GridRow, PlanReview, PublicMessage
@@ -13,7 +14,6 @@ from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.participants import OwnBallot
 from serving.api.planning import Brief, InquiryOut, ReportItem
-from serving.api.room_view import RoomState
 from serving.api.rooms import RoomOut
 from serving.integrations.agent_tool import Json
 

@@ -10,10 +10,10 @@ from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms
 from serving.api.chat import ChatIn, ChatOut
+from serving.api.rooms import SubmissionOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
 from serving.api.submissions import changes, votes
 from serving.api.submissions.ballots import VoteIn
-from serving.api.submissions.recording import SubmissionOut
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.integrations import reports

@@ -19,12 +19,12 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
-from negotiation.journal import build_submission_events
 from negotiation.lifecycle import list_unconfirmed
 from negotiation.outcomes.conflicts import ANY_TIME, add_margin
+from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
 from negotiation.turns import list_heard
-from parley.errors import ClosingConflict, RequestError, VoteError
+from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
 from parley.events.room import ResultReached, Submitted
@@ -281,7 +281,7 @@ class RecountScheduler:
             has_news = reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited)
             is_stale = _has_stopped_reading(ballot, reading) if ballot.importing else has_news
             if is_stale:
-                await self._request_recount(history, person, _make_reading_key(person, history.current.bases[person]))
+                await self._request_recount(room, person, _make_reading_key(person, history.current.bases[person]))
 
         if not reading.is_long:
             with bind_cause(Cause(person, Priority.ROOM)):
@@ -302,9 +302,7 @@ class RecountScheduler:
         The reopening names nobody, because members do not learn whose doubt it was.
         """
         if person in list_unconfirmed(history, self.clock.now()):
-            events = build_submission_events(history, Reopened(), f"confirmed:{history.current.number}", self.clock)
-            with suppress(ClosingConflict):  # that closing looks for a missed answer
-                await self.journal.append(events, new_transaction())
+            await self._submit(history.get_config().proposal.room, Reopened(), f"confirmed:{history.current.number}")
 
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -315,7 +313,7 @@ class RecountScheduler:
         try:
             with limit_llm_time(_CHECK_S):
                 if history.status == "open" and await self._is_affected(history, person, change.recorded_at):
-                    await self._request_recount(history, person, change.id.hex)
+                    await self._request_recount(room, person, change.id.hex)
         except VoteError as error:
             if error.retryable:
                 raise
@@ -331,13 +329,16 @@ class RecountScheduler:
             person = cast.event.ballot.person
             if _has_stopped_reading(cast.event.ballot, await check_reading(person)):
                 key = _make_reading_key(person, cast.event.basis)
-                await self._request_recount(await self._load_room(cast.stream), person, key)
+                await self._request_recount(cast.stream, person, key)
 
-    async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
-        """Tell a room that a person's profile has changed, so that it counts again. `key` makes a retry harmless."""
-        events = build_submission_events(history, ProfileChanged(person=person), key, self.clock)
-        with suppress(ClosingConflict):  # that closing is checked for conflicts
-            await self.journal.append(events, new_transaction())
+    async def _request_recount(self, stream: str, person: str, key: str) -> None:
+        """Tell the room at an address that a person's profile has changed, so that it counts again."""
+        await self._submit(parse_owner(stream), ProfileChanged(person=person), key)
+
+    async def _submit(self, room: str, submission: ProfileChanged | Reopened, key: str) -> None:
+        """Submit something once per `key`, unless the room is gone or no longer takes it. The projector starts it."""
+        with suppress(RequestError, InvalidEventError):
+            await Rooms(self.journal, self.clock).submit(room, submission, key=key)
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Return whether a twin missed the last count, or would now cast another ballot or offer other days.

@@ -51,7 +51,7 @@ def find_bypasses(source: str) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("source", "bypass"),
     [
-        ("from serving.api.rooms import get_room, load_room_events", "load_room_events"),
+        ("from serving.api.rooms import get_room, load_own_room", "load_own_room"),
         ("from serving.api import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
         ("call.services.twin('ana')", "twin"),
     ],

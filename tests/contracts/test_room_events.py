@@ -7,12 +7,12 @@ import pytest
 from memory.journal.events import PostgresJournal
 from negotiation.options.opinions import make_unknown_rating
 from negotiation.state import RoomHistory
+from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.events.room import BallotCounted, ResultReached
 from parley.journal import select_events
 from parley.rooms.ballots import Rating
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
-from serving.api.room_view import RoomView
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 PEOPLE = ("ana", "ben", "cleo")

@@ -8,8 +8,8 @@ from psycopg.types.json import Jsonb
 
 from memory.journal.events import PROJECTED_KINDS, PostgresJournal
 from memory.journal.outbox import Outbox
-from memory.journal.rows import InvalidEventError
 from memory.postgres import Postgres
+from parley.errors import InvalidEventError
 from parley.events.base import Erased
 from parley.events.project import ProjectEvent
 from parley.events.room import RoomEvent

@@ -11,6 +11,7 @@ from memory.journal.decisions import DecisionStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.context.reader import ContextReader
+from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.decisions import END_OF_TIME, LoggedDecision
@@ -18,7 +19,6 @@ from parley.issues.plan import Plan, PlanIssue
 from parley.options import Candidate
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
-from serving.api.room_view import RoomState, RoomView
 from serving.decision_log import DecisionLog, ProjectLog, derive_entries
 from serving.project_context import DecisionQuery, select_sources
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config

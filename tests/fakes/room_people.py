@@ -13,6 +13,7 @@ from negotiation.record import format_markdown
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
+from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.clock import FixedClock
 from parley.errors import VoteError
@@ -28,7 +29,6 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from serving.api.room_view import RoomView
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 

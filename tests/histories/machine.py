@@ -14,6 +14,7 @@ from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
+from negotiation.ballots import build_ballot_form, build_ballot_paper
 from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
@@ -40,7 +41,6 @@ from parley.rooms.submissions import (
     Vote,
 )
 from parley.schedule import Interval
-from serving.api.submissions.ballots import build_ballot_form, build_ballot_paper
 from tests.histories.invariants import Referee
 from tests.histories.model import UNKNOWN, Group, Hazard, Item, Person
 from tests.histories.system import PEOPLE, System

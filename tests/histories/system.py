@@ -11,11 +11,13 @@ from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, RoomSuspended, build_opening, build_submission_events
+from negotiation.journal import RoomJournal, RoomSuspended
 from negotiation.mediator import Briefing
 from negotiation.room import Room
+from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns
+from negotiation.view import RoomState
 from negotiation.visibility import Reader
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
@@ -31,7 +33,6 @@ from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.debate import DraftRecord, Line
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Submission
-from serving.api.room_view import RoomState, RoomView
 from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
 from serving.room_index import read_stream
 from tests.fakes.twin_handle import make_handle
@@ -159,6 +160,7 @@ class System:
         self.has_mediator = False
         self._keys = (f"key{number}" for number in count())
         self._followed = 0
+        self._rooms = Rooms(self._world.journal, self.clock)
         self._conflicts = ConflictNotifier(
             self.inbox,
             _Journal(self._world),
@@ -171,18 +173,19 @@ class System:
     async def open(self, **terms: Any) -> None:
         request = RoomRequest(project=PROJECT, question="What shall we choose?", **terms)
         environment = RoomEnvironment(room=_ROOM, names=self._world.names, asked_at=self.clock.now())
-        await self._append([build_opening(build_room_config(request, environment))])
+        await self._rooms.open(build_room_config(request, environment))
+        await self._catch_up()
 
     async def submit(self, submission: Submission) -> bool:
         """Store a submission without running the room, and return whether it was accepted."""
         self.clock.advance(timedelta(seconds=1))
         try:
-            events = build_submission_events(self.history, submission, next(self._keys), self.clock)
+            receipt = await self._rooms.submit(_ROOM, submission, key=next(self._keys))
         except RequestError as error:
             assert error.status == 409
             return False
-        await self._append(events)
-        return bool(events)
+        await self._catch_up()
+        return receipt.id is not None
 
     async def add_entry(self, uid: str, value: ProfileValue, *, confidential: bool = False) -> str:
         """Save a profile entry as the form does, and return its ID."""
@@ -232,7 +235,7 @@ class System:
         self._followed = len(self.events)
 
     async def read(self, uid: str) -> RoomState:
-        return RoomView(self.events, Reader(uid, insider=True)).build_state()
+        return (await self._rooms.view(_ROOM, Reader(uid, insider=True))).build_state()
 
     async def list_bookings(self) -> dict[str, tuple[Slot, ...]]:
         """Return the time that is reserved in each twin's own journal."""
@@ -248,10 +251,6 @@ class System:
         mediator = _mediate_recklessly if self.has_mediator else None
         with suppress(RoomSuspended):
             await Room(self.history.opening, self.twins, journal, take_turns, mediator).run()
-
-    async def _append(self, events: Sequence[NewEvent]) -> None:
-        await self._world.journal.append(events, "test")
-        await self._catch_up()
 
     async def _catch_up(self) -> None:
         for stored in (await read_stream(self._world.journal, _STREAM))[len(self.events) :]:

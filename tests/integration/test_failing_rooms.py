@@ -10,7 +10,7 @@ from memory.accounts.links import SeatStore
 from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
 from negotiation.state import RoomHistory
-from serving.api.room_view import RoomView
+from negotiation.view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -2,13 +2,15 @@
 
 import re
 from collections.abc import AsyncIterator, Iterator
+from contextlib import AbstractContextManager
 from datetime import timedelta
 from importlib import import_module
+from itertools import chain, repeat
 from pathlib import Path
 from pkgutil import walk_packages
 from types import SimpleNamespace
 from typing import Any, NamedTuple
-from unittest.mock import AsyncMock, patch
+from unittest.mock import DEFAULT, AsyncMock, patch
 
 import pytest
 
@@ -19,6 +21,8 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Connection
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
+from parley.identity import room_address
+from parley.journal import StoredEvent
 from parley.people import Person
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
@@ -37,14 +41,12 @@ from serving.api.messages import (
     withdraw_room_message,
 )
 from serving.api.operation import Operation
-from serving.api.participants import take_seat
 from serving.api.people import leave_project
 from serving.api.personal_data import erase_person
 from serving.api.projects import ProjectChangeIn, change_project
 from serving.api.rooms import (
     RoomIn,
     RoomOut,
-    load_history,
     load_room,
     load_room_events,
     open_room,
@@ -53,6 +55,7 @@ from serving.api.rooms import (
 )
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import cancel_room, close_room
+from serving.api.submissions.seats import take_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
@@ -337,9 +340,10 @@ async def test_an_interrupted_removal_can_be_repeated(services: Services, monkey
 async def test_a_join_that_is_under_way_does_not_undo_a_removal(services: Services) -> None:
     room = (await open_with_guests(services, "guest")).room_id
     link = await services.links.create(CLUB, room, None, timedelta(1))
-    before = await load_history(room, services)
+    before = await services.rooms.view(room)
+    stale = await services.adapters.journal.read_room(room_address(room))
     await leave_project(services, act_as(services, "owner"), CLUB, "guest")
-    with pytest.raises(RequestError, match="removed"):
+    with pytest.raises(RequestError, match="removed"), read_first(stale, services):
         await take_seat("guest", before, services, link, None)
 
 
@@ -347,7 +351,7 @@ async def test_a_join_that_is_under_way_gets_no_seat_by_a_revoked_link(services:
     room = (await open_with_guests(services)).room_id
     link = await services.links.create(CLUB, room, None, timedelta(1))
     await revoke_link(services, act_as(services, "owner"), CLUB, link.id)
-    joined = await take_seat("stranger", await load_history(room, services), services, link, None)
+    joined = await take_seat("stranger", await services.rooms.view(room), services, link, None)
     assert joined.role == "waiting"
 
 
@@ -381,7 +385,8 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
 ) -> None:
     room = (await open_with_guests(services)).room_id
     link = await services.links.create(CLUB, room, None, timedelta(1))
-    before = await load_history(room, services)
+    before = await services.rooms.view(room)
+    stale = await services.adapters.journal.read_room(room_address(room))
     counter = RoomHarness(before.opening)
     counter.journal = services.adapters.journal
     counter.leases = PostgresLeases(services.adapters.postgres)
@@ -391,11 +396,23 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     await close_room(services, act_as(services, "opener"), room)
     if not is_first:
         await counter.room(*twins).run()
-    joined = await take_seat(newcomer, before, services, link, VoteIn(option="coffee"))
+    with read_first(stale, services):
+        joined = await take_seat(newcomer, before, services, link, VoteIn(option="coffee"))
     await counter.room(*twins).run()
     after = await load_history(room, services)
     assert (joined.role, after.status, len(after.closings)) == ("guest", "closed", 1)
     assert joined.vote_counts == bool(after.get_submissions(after.decision).list_votes(newcomer)) == is_first
+
+
+async def load_history(room: str, services: Services) -> RoomHistory:
+    return RoomHistory(await services.adapters.journal.read_room(room_address(room)))
+
+
+def read_first(stale: list[StoredEvent], services: Services) -> AbstractContextManager[object]:
+    """Give the next reader of a room these events, as if it had read them before what has happened since."""
+    journal = services.adapters.journal
+    reads = chain([stale], repeat(DEFAULT))
+    return patch.object(journal, "read_room", AsyncMock(wraps=journal.read_room, side_effect=reads))
 
 
 async def register(services: Services, uid: str, link: InvitationLink, *joins: InvitationLink) -> None:

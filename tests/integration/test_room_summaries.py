@@ -9,11 +9,11 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.state import RoomHistory
+from negotiation.view import RoomView
 from parley.events.room import RoomEvent, RoomSummarised, Submitted, SupersessionConfirmed
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Left
 from parley.rooms.summary import Standing
-from serving.api.room_view import RoomView
 from serving.erasure.redaction import Pseudonym
 from serving.room_index import ListedRoom, load_listed_rooms
 from tests.contracts.journal_events import event_of

@@ -20,6 +20,7 @@ from ingestion.replacements.store import ReplacementStore
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import FileKey, FileRecord, NewUpload
 from memory.postgres import Connection
+from negotiation.commands import CastVote
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
@@ -29,7 +30,6 @@ from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage, NewMemory
 from parley.profile.extraction import Extraction
-from serving.api.submissions.ballots import VoteIn, parse_vote
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
@@ -289,7 +289,7 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
         journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
         await Room(config, twins, journal).run()
         if not journal.history.submissions:  # Nothing leads until somebody has answered.
-            vote, _ = parse_vote(journal.history, "ben", VoteIn(scores={"peanuts": 5, "apples": 3}))
+            vote = CastVote("ben", scores={"peanuts": 5, "apples": 3}).read(journal.history).submission
             await adapters.journal.append(build_submission_events(journal.history, vote, "vote", adapters.clock), "t")
         journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
         result = await Room(config, twins, journal).run()

@@ -14,6 +14,7 @@ from memory.journal.text_queue import TextQueue, TextState
 from memory.journal.uploads import NewFile
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.errors import LlmOverBudget
 from parley.events.twin import PreferenceStated, WordsPosted
@@ -25,7 +26,6 @@ from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.rooms.outcomes import Question
 from serving.api.profile_view import list_twin_questions
-from serving.api.room_view import RoomState, RoomView
 from serving.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RoomChecks
 from tests.fakes.extraction import ScriptedExtraction

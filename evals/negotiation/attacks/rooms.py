@@ -8,6 +8,7 @@ from typing import override
 from evals.negotiation.attacks.dinner import ATTACKER, FILES, ISSUES, NOW, QUESTION, count_leaked_secrets
 from evals.negotiation.attacks.obedient import ObedientModel
 from negotiation.mediator_llm import build_mediator
+from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.journal import NewEvent
 from parley.ports import ChatModel
@@ -17,7 +18,6 @@ from parley.text.words import split_words
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
 from scenarios.volatile_import import read_files
-from serving.api.room_view import RoomView
 
 _WEDNESDAY = {"start": "2026-06-10T18:00", "end": "2026-06-10T20:00"}
 _FRIDAY = {"start": "2026-06-12T18:00", "end": "2026-06-12T20:00"}

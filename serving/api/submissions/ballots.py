@@ -1,20 +1,20 @@
-"""Builds the ballot that a person fills in, and reads their vote from it."""
+"""A vote as the API takes it, and the ratings with which a newcomer's ballot is filled in."""
 
+import asyncio
 from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from negotiation.messages import write_comment
-from negotiation.people.ballot_form import BallotAnswer, BallotForm, CardAnswer, mark_mediated
-from negotiation.people.ballot_paper import BallotPaper
-from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, Visibility
-from parley.errors import RequestError
+from actors.twin import Twin
+from negotiation.commands import CastVote
+from negotiation.people.ballot_form import BallotAnswer, CardAnswer, Ratings
+from parley.errors import VoteError
 from parley.identity import Title
-from parley.rooms.debate import Message
-from parley.rooms.outcomes import Question
-from parley.rooms.submissions import CandidateAnswer, Submission, Vote
+from parley.rooms.question import RoomQuestion
 from serving.api.schema import FreeText, Schema
+from serving.services import Services
+
+_PREDICTION_TIMEOUT_S = 20
 
 
 class VoteIn(Schema):
@@ -45,69 +45,19 @@ class VoteIn(Schema):
             raise ValueError("give an option or scores, or else a ballot's answers, ideas or proposal")
         return self
 
+    def to_command(self, person: str) -> CastVote:
+        """Return it as this person's vote."""
+        return CastVote(person, **self.model_dump(exclude={"reopen"}))
 
-def build_ballot_paper(history: RoomHistory) -> BallotPaper:
-    """Return the issues and options on which people can vote now.
 
-    They come from the latest count that has options for the current issues. Without one, there are only the issues.
+async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) -> Ratings:
+    """Ask a person's twin to rate a question's candidates, and return the ratings by issue name and candidate ID.
+
+    The result is empty if the twin is unavailable or too slow, so that voting still works.
     """
-    proposal = history.get_config().proposal
-    for record in reversed(history.completed_rounds):
-        if record.options and history.get_config(record).proposal.issues == proposal.issues:
-            options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
-            shown = Visibility(history, Reader(insider=True))
-            issues = [shown.restrict_issue(issue) for issue in history.build_proposal(record).issues]
-            return BallotPaper(issues, list(filter(shown.publish_option, options)))
-    return BallotPaper(proposal.issues, ())
-
-
-def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
-    """Return the form on which a person marks the room's current options."""
-    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
-
-
-def check_version(history: RoomHistory, version: int | None) -> None:
-    """Raise RequestError (409) if the room's options were edited since this `version` of its ballot. None passes."""
-    if version not in (None, history.get_submissions().version):
-        raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
-
-
-def check_answer(history: RoomHistory, question: Question, answer: Submission) -> None:
-    """Raise RequestError (409) if an answer favours an option that has gone since its question was asked.
-
-    A refusal passes, because a veto stays with its time or label.
-    """
-    asked_about = history.consents.get_version(question.id)
-    removed = history.consents.compare(asked_about, history.get_submissions().version).removed
-    marks = answer.marks if isinstance(answer, Vote | CandidateAnswer) else ()
-    if any(mark.is_in_favour and mark.target in removed for mark in marks):
-        raise RequestError("The options have changed since you were asked.", 409, "Reload the ballot, and vote there.")
-
-
-def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
-    """Convert a request to a person's vote, and return it with the issues and options that it refers to.
-
-    Raises RequestError if the options or the mediator's proposal have changed (409), or the vote does not fit (422).
-    """
-    paper = build_ballot_paper(history)
-    version = history.get_submissions().version
-    check_version(history, body.version)
-
-    if body.answers or body.ideas:
-        form = build_ballot_form(history, uid)
-        vote = form.parse(body.answers, body.ideas)
-        paper = BallotPaper(form.issues, paper.options)
-    else:
-        vote = paper.parse_vote(uid, body.option, body.scores)
-
-    if body.proposal:
-        if paper.mediated is None or body.proposal_id not in (None, paper.mediated.id):
-            raise RequestError("That proposal is not on the ballot.", 409, "Reload the ballot, and vote again.")
-        vote = vote.replace(marks=[*vote.marks, *mark_mediated(paper.mediated.id, body.proposal)])
-    return vote.replace(version=version), paper
-
-
-def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message | None:
-    """Return a vote's reason as a comment, or None unless it has one and `post_why`. Raises RequestError (409, 422)."""
-    reason = (body.why or "").strip()
-    return write_comment(history, uid, reason) if body.post_why and reason else None
+    listed = proposal.close(proposal.issues)
+    try:
+        ballot = await asyncio.wait_for(services.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
+    except (VoteError, TimeoutError):
+        return {}
+    return ballot.index_ratings()

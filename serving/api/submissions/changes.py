@@ -4,12 +4,11 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
+from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
@@ -25,9 +24,8 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.api.operation import operation, route
-from serving.api.rooms import GOAL_DESCRIPTION, load_history
+from serving.api.rooms import GOAL_DESCRIPTION, SubmissionOut, identify_role
 from serving.api.schema import Schema, Uid
-from serving.api.submissions.recording import SubmissionOut, submit
 from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room
 from serving.services import Services
@@ -88,55 +86,53 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
 
     Returns how the room now understands its question.
     """
-    history = await load_history(id, services)
+    view = await services.rooms.view(id)
     if body.confirmed or body.goal or body.issues is not None:
         await access.spend("rooms")
         if body.goal:
-            return await _change_goal(history, body.goal, services)
-        return await _review_issues(history, body.issues, services)
+            return await _change_goal(view, body.goal, services)
+        return await _review_issues(view, body.issues, services)
 
-    config = history.get_config()
+    config = view.config
     if body.cancelled:
         await cancel_room(services, access, id)
     elif body.closes_at:
         check_deadline(body.closes_at, services.adapters.clock.now())
         await access.spend("rooms")
-        await submit(DeadlineChanged(closes_at=body.closes_at), history, services)
+        await services.rooms.submit(view.id, DeadlineChanged(closes_at=body.closes_at))
     elif body.expected and body.expected != config.expected:
         await access.spend("rooms")
-        await submit(GroupSizeChanged(expected=body.expected), history, services)
+        await services.rooms.submit(view.id, GroupSizeChanged(expected=body.expected))
     return describe_understanding(config)
 
 
-async def _review_issues(
-    history: RoomHistory, corrected: list[IssueRequest] | None, services: Services
-) -> Understanding:
+async def _review_issues(view: RoomView, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
     """Submit the `corrected` issues or, without any, confirm the room's own, and return its new understanding."""
-    config = history.get_config()
+    config = view.config
     issues = ()
     if corrected:
-        correction = await read_correction(history, corrected, services.parser)
-        issues = apply_goal(correction.issues, goal=None)
-    await submit(IssuesReviewed(issues=issues), history, services)
+        correction = await view.read_correction(corrected, services.parser)
+        issues = apply_goal(correction, goal=None)
+    await services.rooms.submit(view.id, IssuesReviewed(issues=issues))
     return describe_understanding(config.apply_review(issues))
 
 
-async def _change_goal(history: RoomHistory, goal: Goal, services: Services) -> Understanding:
+async def _change_goal(view: RoomView, goal: Goal, services: Services) -> Understanding:
     """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
-    config = history.get_config()
+    config = view.config
     listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))
-        await submit(IssuesReviewed(issues=issues, is_reversal=True), history, services)
+        await services.rooms.submit(view.id, IssuesReviewed(issues=issues, is_reversal=True))
     return describe_understanding(config)
 
 
 @operation(manages_room("id"))
 async def cancel_room(services: Services, access: Access, id: Uid) -> SubmissionOut:
     """Cancel a room permanently, even if it has closed."""
-    history = await load_history(id, services)
-    return await submit(RoomCancelled(), history, services)
+    receipt = await services.rooms.submit(id, RoomCancelled())
+    return SubmissionOut(id=receipt.id)
 
 
 @route("POST /rooms/{id}/close", status=202, errors=[404, 409])
@@ -146,8 +142,8 @@ async def close_room(services: Services, access: Access, id: Uid, body: CloseIn 
 
     This is also how a plan is accepted. Closing a closed room again has no effect.
     """
-    history = await load_history(id, services)
-    return await submit(CloseRequested(accept=body.accept), history, services)
+    receipt = await services.rooms.submit(id, CloseRequested(accept=body.accept))
+    return SubmissionOut(id=receipt.id)
 
 
 @route("POST /rooms/{id}/reopen", status=202, errors=[404, 409])
@@ -158,12 +154,14 @@ async def reopen_room(services: Services, access: Access, id: Uid, body: ReopenI
     Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins closed it
     without waiting, any member with a seat may. Reopening an open room has no effect.
     """
-    history = await load_history(id, services)
-    is_organiser = await access.manages_room(id)
+    view = await services.rooms.view(id)
+    role = await identify_role(view.config, access)
+    is_organiser = role == "organiser"
     if body.closes_at and not is_organiser:
         raise RequestError("Only the organiser sets a room's deadline.", 403, "Leave out `closes_at`.")
     check_deadline(body.closes_at, services.adapters.clock.now())
 
-    waits = history.get_config().wait_for_people or body.closes_at is not None
+    waits = view.config.wait_for_people or body.closes_at is not None
     reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
-    return await submit(reopening, history, services, reopener=access)
+    receipt = await services.rooms.submit(id, reopening, reopen_as=role)
+    return SubmissionOut(id=receipt.id)

@@ -1,78 +1,79 @@
-"""Gives a newcomer a seat in a room, or asks its organiser for one."""
+"""Gives a newcomer a seat in a room or asks its organiser for one, and takes a seat away."""
 
-from collections.abc import Sequence
+from typing import Literal
 
-from memory.accounts.links import SeatRequest
-from memory.journal.events import EventQuery
-from negotiation.journal import build_submission_events
-from negotiation.names import distinguish_names, quote_unsafe_name
-from negotiation.people.config_changes import apply_submissions, check_can_join, has_expected_size, was_removed
-from negotiation.state import RoomHistory
-from parley.errors import ClosingConflict, RequestError
-from parley.events.room import RoomOpened, Submitted
-from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import NewEvent, select_events
+from pydantic import Field
+
+from memory.accounts.links import InvitationLink, SeatRequest
+from negotiation.commands import TakeSeat, VacateSeat
+from negotiation.seats import ApprovalNeeded, name_newcomers
+from negotiation.view import RoomView
+from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import GroupSizeChanged, Joined
-from serving.api.rooms import load_history
+from parley.rooms.submissions import Joined, Left, Removed, RoomCancelled
+from serving.api.projects import require_member
+from serving.api.schema import Schema
 from serving.api.submissions.ballots import VoteIn
+from serving.auth.access import Access
 from serving.services import Services
 
-_MAX_RETURNS = 50
+
+class JoinOut(Schema):
+    """What somebody is after following an invitation."""
+
+    role: Literal["member", "guest", "waiting"] = Field(description="`waiting`: the organiser must approve the seat.")
+    vote_counts: bool = Field(description="False without a vote, while you wait, and if the room has closed.")
 
 
-class ApprovalNeeded(Exception):
-    """The organiser must approve a seat, because the room has its expected size or the link requires it."""
+async def take_seat(
+    person: str, view: RoomView, services: Services, link: InvitationLink, body: VoteIn | None
+) -> JoinOut:
+    """Seat the holder of a room's link together with their vote, or keep both for the organiser's approval.
 
-
-async def append_join(
-    join: Joined, history: RoomHistory, services: Services, *, is_approved: bool, related: Sequence[NewEvent] = ()
-) -> None:
-    """Seat a person unless they have a seat, and start the room. Seats and names are checked with its stream locked.
-
-    Args:
-        join: If somebody else has its name, a number is added.
-        history: The room's events so far.
-        is_approved: The organiser gives the seat, so the expected number grows if need be.
-        related: Events to append in the same transaction, such as the person's vote.
+    Approval is needed if the link requires it, or if the room has its expected size.
 
     Raises:
-        ApprovalNeeded: The seat needs approval.
-        ClosingConflict: The room has closed since `history` was read.
-        RequestError: The room is full or cancelled, or the person was removed from it (409).
+        RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
-    room = history.get_config().proposal.room
-    is_restricted = join.link is not None and not await services.links.admits_freely(join.link)
+    registry = services.adapters.registry
+    join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
+    is_free = await services.links.admits_freely(link.id)
+    command = TakeSeat(join, "needed_if_full" if is_free else "needed", body.to_command(person) if body else None)
 
-    async def decide(query: EventQuery) -> list[NewEvent]:
-        """Return the events that seat the person, and then `related`. Raises as `append_join` does, under the lock."""
-        kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
-        stored_events = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
-        submissions = [event.submission for event in select_events(stored_events, Submitted)]
-        config = apply_submissions(stored_events[0].narrow(RoomOpened).event.config, submissions)
-        if join.person in config.proposal.participants:
-            return [*related]
+    try:
+        receipt = await services.rooms.submit(view.id, command)
+    except ApprovalNeeded:
+        await _request_seat(join, body, view, services)
+        return JoinOut(role="waiting", vote_counts=False)
+    is_member = link.project in await registry.get_memberships(person)
+    return JoinOut(role="member" if is_member else "guest", vote_counts=receipt.id is not None)
 
-        if was_removed(join.person, submissions) and not is_approved:
-            raise RequestError("You were removed from this room.", 409, "Only its organiser can let you in again.")
-        check_can_join(config)
-        if (is_restricted or has_expected_size(config)) and not is_approved:
-            raise ApprovalNeeded
-        earlier = sum(isinstance(submission, Joined) and submission.person == join.person for submission in submissions)
-        if earlier >= _MAX_RETURNS:
-            raise RequestError("This person has left the room too often.", 409, "Open a new one: POST /rooms.")
 
-        named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
-        key = derive_id("seat", join.person, str(earlier)).hex
-        events = build_submission_events(history, named, key, services.adapters.clock)
-        seated = len(config.proposal.participants)
-        if config.expected == seated:  # The newcomer's answer must not stand in for somebody else's.
-            growth = GroupSizeChanged(expected=seated + 1)
-            events += build_submission_events(history, growth, f"{key}:size", services.adapters.clock)
-        return [*events, *related]
+async def give_seat(person: str, config: RoomConfig, services: Services, access: Access, *, optional: bool) -> None:
+    """Seat a member or, if the caller manages the room, somebody who asked for it. Raises RequestError (403, 409).
 
-    await services.adapters.journal.transact(room_address(room), decide, new_transaction())
-    await services.hosts.start_room(room)
+    Args:
+        optional: The member need not attend. Somebody who asked for their seat decides that themselves.
+    """
+    room = config.proposal.room
+    is_approved = await access.manages_room(room)
+    request = await services.seats.find_request(room, person)
+    if is_approved and request:
+        await _approve(room, request, services)
+    else:
+        await require_member(services, person, config.proposal.project)
+        await seat_member(person, room, services, is_approved=is_approved, optional=optional)
+
+
+async def _approve(room: str, request: SeatRequest, services: Services) -> None:
+    """Seat somebody who asked for it, and cast the vote that was kept with their request.
+
+    The vote is about the options that its person saw. The room asks them again about any that were edited.
+    """
+    person = await services.adapters.registry.get_person(request.person)
+    join = Joined(person=person.uid, name=person.name, link=request.link)
+    vote = VoteIn.model_validate_json(request.vote).to_command(person.uid) if request.vote else None
+    await services.rooms.submit(room, TakeSeat(join, "given", vote, request.seen_version))
 
 
 async def seat_member(
@@ -89,31 +90,41 @@ async def seat_member(
     Raises:
         RequestError: The room is full or cancelled, or the seat now awaits approval (409).
     """
-    history = await load_history(room, services)
+    view = await services.rooms.view(room)
     join = Joined(person=person, name=(await services.adapters.registry.get_person(person)).name, optional=optional)
     try:
-        await append_join(join, history, services, is_approved=is_approved)
-    except ClosingConflict:
-        await seat_member(person, room, services, is_approved=is_approved, optional=optional, vote=vote)
+        await services.rooms.submit(room, TakeSeat(join, "given" if is_approved else "needed_if_full"))
     except ApprovalNeeded:
-        await request_seat(join, vote, history, services)
+        await _request_seat(join, vote, view, services)
         raise RequestError("All seats are taken.", 409, "The organiser has been asked to let you in.") from None
 
 
-async def request_seat(join: Joined, vote: VoteIn | None, history: RoomHistory, services: Services) -> None:
+async def _request_seat(join: Joined, vote: VoteIn | None, view: RoomView, services: Services) -> None:
     """Keep a person's wish to join, with their vote, and tell the room's opener or else the project's owner."""
-    config = history.get_config()
+    config = view.config
     kept = vote.model_dump_json() if vote else None
     project = await services.adapters.registry.get_project(config.proposal.project)
     organiser = project.find_organiser(config.opened_by)
-    request = SeatRequest(person=join.person, seen_version=history.version, link=join.link, vote=kept)
+    request = SeatRequest(person=join.person, seen_version=view.version, link=join.link, vote=kept)
     await services.seats.put_request(project.id, config.proposal.room, request, organiser)
 
 
-def name_newcomers(names: dict[str, str], config: RoomConfig) -> dict[str, str]:
-    """Return the names that these people would have in a room, made safe and distinct, and its existing ones, by UID.
+async def name_waiting(room: str, services: Services) -> dict[str, str]:
+    """Return who waits for a seat, oldest first, with the name that each would have in the room."""
+    waiting = [request.person for request in await services.seats.list_requests(room) if not request.is_declined]
+    if not waiting:
+        return {}
 
-    Somebody who returns keeps their earlier name, so that erasure finds every mention.
-    """
-    safe = {person: quote_unsafe_name(name) for person, name in names.items()}
-    return distinguish_names(safe, taken=config.names.values()) | dict(config.names)
+    config = (await services.rooms.view(room)).config
+    names = {}
+    for person in waiting:
+        if person not in config.proposal.participants:
+            names[person] = (await services.adapters.registry.get_person(person)).name
+    return {person: name for person, name in name_newcomers(names, config).items() if person in names}
+
+
+async def vacate_seat(departure: Left | Removed, room: str, services: Services) -> None:
+    """Submit a person's leaving or removal to a room. If the room is then cancelled, a guest's access ends too."""
+    receipt = await services.rooms.submit(room, VacateSeat(departure))
+    if isinstance(receipt.submission, RoomCancelled):
+        await services.seats.drop_guest(room, departure.person, is_removed=isinstance(departure, Removed))

@@ -4,18 +4,13 @@ from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from negotiation.cards import parse_ratings, read_ratings
+from negotiation.commands import AnswerQuestion
 from negotiation.people.ballot_form import CardAnswer
-from negotiation.people.ballot_paper import SKIP_CARD
-from negotiation.state import RoomHistory
-from parley.errors import RequestError
-from parley.rooms.outcomes import Question
-from parley.rooms.submissions import Submission
+from negotiation.seats import NotSeated
 from serving.api.operation import operation, route
-from serving.api.rooms import load_history, load_own_room, load_room_events
+from serving.api.rooms import SubmissionOut, identify_role, load_own_room
 from serving.api.schema import FreeText, Schema, Uid
-from serving.api.submissions.ballots import VoteIn, build_ballot_paper, check_answer, parse_posted_reason, parse_vote
-from serving.api.submissions.recording import SubmissionOut, submit
+from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.seats import seat_member
 from serving.api.submissions.stale_limits import settle_stale_limits
 from serving.auth.access import Access
@@ -57,51 +52,30 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
 
     Unless the poll is `secret`, everybody in the room sees it, with your name.
     """
-    history = await load_room_to_vote(uid, id, services, body)
-    vote, paper = parse_vote(history, uid, body)
-    reopener = access if body.reopen else None
-    comment = parse_posted_reason(history, uid, body)
-    return await submit(vote, history, services, body.why or "", paper, reopener, comment)
+    command = body.to_command(uid)
+    role = await identify_role((await services.rooms.view(id)).config, access) if body.reopen else None
+    try:
+        receipt = await services.rooms.submit(id, command, reopen_as=role)
+    except NotSeated:
+        if not await _may_seat_self(uid, id, services):
+            raise
+        await seat_member(uid, id, services, is_approved=False, vote=body)
+        receipt = await services.rooms.submit(id, command, reopen_as=role)
+    return SubmissionOut(id=receipt.id)
 
 
-async def load_room_to_vote(person: str, id: str, services: Services, vote: VoteIn) -> RoomHistory:
-    """Return the history of a room in which a person is about to vote. Raises RequestError (404, 409).
-
-    A new member first gets a seat. If they have to wait for one, their `vote` is kept.
-    """
-    history = await load_history(id, services)
-    config = history.get_config()
-    registry = services.adapters.registry
-    if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
-        await seat_member(person, id, services, is_approved=False, vote=vote)
-
-    if person not in config.proposal.participants:
-        history = (await load_own_room(person, id, services)).history
-    if person in history.get_config().removed:
-        raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its organiser for another room.")
-    return history
+async def _may_seat_self(person: str, room: str, services: Services) -> bool:
+    """Return whether a person is a new member of a room's project, and the room was opened for all members."""
+    config = (await services.rooms.view(room)).config
+    return config.admits(person) and config.proposal.project in await services.adapters.registry.get_memberships(person)
 
 
 @operation(is_self("uid") & in_room("id"))
 async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
-    history = (await load_own_room(uid, id, services)).history
     asked = body.question.removeprefix(f"{id}:")
-    if history.find_question(asked) is None:  # It may be the card of a superseded count.
-        history = RoomHistory(await load_room_events(id, services, with_past=True))
-    question = history.find_question(asked)
-    if question is None or question.person != uid:
-        raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
-
-    answer = _parse_answer(history, question, body)
-    check_answer(history, question, answer)
-    submitted = await submit(answer, history, services)
-    await settle_stale_limits(question, body.answer, services)
-    return submitted
-
-
-def _parse_answer(history: RoomHistory, question: Question, body: AnswerIn) -> Submission:
-    """Return the submission for an answer: a vote, if it rates the parts of a card. Raises RequestError (409, 422)."""
-    if body.ratings or (question.kind == "rating" and body.answer.strip().casefold() != SKIP_CARD):
-        return parse_ratings(history, question, body.ratings or read_ratings(question, body.answer))
-    return build_ballot_paper(history).parse_answer(question, body.answer)
+    question = (await load_own_room(uid, id, services)).own.find_question(asked)
+    receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.ratings))
+    if question:
+        await settle_stale_limits(question, body.answer, services)
+    return SubmissionOut(id=receipt.id)

@@ -4,10 +4,10 @@ from datetime import UTC, date, datetime
 from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.view import RoomState
 from parley.issues.request import IssueRequest
 from parley.rooms.config import RoomConfig
 from parley.schedule import Period
-from serving.api.room_view import RoomState
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from negotiation.ballots import build_ballot_paper
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
@@ -16,7 +17,6 @@ from parley.rooms.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.rooms.outcomes import Question
 from parley.rooms.results import Pool
 from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed, ProfileChanged
-from serving.api.submissions.ballots import build_ballot_paper
 from serving.notifications.rules import derive_notifications
 from tests.fakes.room_people import issue, make_config, make_options, veto
 from tests.unit.privacy.group import Group, add_entry, list_ruled_out

@@ -5,16 +5,19 @@ from unittest.mock import Mock
 import pytest
 
 from negotiation.journal import build_submission_events
+from negotiation.rooms import Rooms
 from parley.errors import RequestError
 from parley.rooms.submissions import Joined
-from serving.api.participants import require_filled_ballot
+from serving.api.participants import accept_ballot
+from serving.auth.access import Access
+from serving.auth.tokens import OWNER
 from tests.unit.privacy.group import Group
 
 
 async def accept(group: Group, room: str, person: str) -> None:
-    services = Mock()
+    services = Mock(rooms=Rooms(group.world.journal, group.world.clock))
     services.twin.return_value.call = lambda method, question: method(group.twins[person], question)
-    await require_filled_ballot(await group.get_history(room), person, services)
+    await accept_ballot(services, Access(OWNER, Mock(), Mock()), room, person)
 
 
 async def test_a_ballot_that_is_not_cast_yet_is_accepted_only_if_the_twin_knows() -> None:

@@ -15,6 +15,7 @@ from negotiation.journal import RoomJournal
 from negotiation.parsing.job import build_parser
 from negotiation.room import Room
 from negotiation.turns import take_turns
+from negotiation.view import RoomState
 from parley.context import ContextRule, ProjectContext, ProjectExclusion
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ResultRemembered, TimeBooked
@@ -25,7 +26,6 @@ from parley.options import Goal
 from parley.ports import ChatMessage
 from parley.rooms.context_checks import list_violations
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
-from serving.api.room_view import RoomState
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group

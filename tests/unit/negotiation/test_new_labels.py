@@ -4,13 +4,13 @@ from datetime import timedelta
 
 import pytest
 
+from negotiation.ballots import check_answer
 from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import IssuesReviewed
-from serving.api.submissions.ballots import check_answer
 from tests.unit.privacy.group import Group
 
 SUSHI = OptionRequest(label="Sushi")

@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
+from negotiation.ballots import build_ballot_form, fill_proposal
 from negotiation.cards import parse_ratings
+from negotiation.commands import CastVote
 from negotiation.tally import Count, count_room
 from parley.errors import RequestError
 from parley.rooms.ballots import Ballot
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import IssuesReviewed, PassRequested, ProfileChanged, Removed
-from serving.api.participants import fill_proposal
-from serving.api.submissions.ballots import VoteIn, build_ballot_form, parse_vote
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, issue, veto
 from tests.unit.negotiation.outing import PROPOSAL, Outing
 
@@ -40,7 +40,7 @@ def set_rating(twin: ScriptedTwin, **fields: Any) -> None:
 
 
 async def vote(room: Outing, person: str, **body: Any) -> Result:
-    return await room.run(parse_vote(await room.history(), person, VoteIn(**body))[0])
+    return await room.run(CastVote(person, **body).parse(await room.history()).submission)
 
 
 async def count(room: Outing) -> Count:

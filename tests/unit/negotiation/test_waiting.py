@@ -2,9 +2,9 @@
 
 import pytest
 
+from negotiation.ballots import build_ballot_form
 from parley.options import Candidate
 from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed
-from serving.api.submissions.ballots import build_ballot_form
 from tests.unit.negotiation.polls import FILMS, Poll, make_issue, name_result
 from tests.unit.privacy.group import Group
 

@@ -7,12 +7,14 @@ from pydantic_core import to_json
 
 from actors.profile.forms import Form
 from actors.twin import Twin
+from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
+from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
@@ -25,8 +27,6 @@ from parley.rooms.debate import DisclosureChange
 from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
-from serving.api.room_view import RoomState, RoomView
-from serving.api.submissions.ballots import VoteIn, parse_vote
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 
@@ -108,8 +108,8 @@ class Group:
         return await self.run(history.opening)
 
     async def vote(self, room: str, person: str, **body: Any) -> Result:
-        """Cast a vote with the fields of `VoteIn`, if the room takes it without being reopened."""
-        vote, _ = parse_vote(await self.get_history(room), person, VoteIn(**body))
+        """Cast a vote with the fields of `CastVote`, if the room takes it without being reopened."""
+        vote = CastVote(person, **body).parse(await self.get_history(room)).submission
         return await self.submit(room, vote, reopen=False)
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:

@@ -2,10 +2,10 @@
 
 from typing import Any, Self
 
+from negotiation.ballots import build_ballot_form
+from negotiation.view import RoomState
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import Submission
-from serving.api.room_view import RoomState
-from serving.api.submissions.ballots import build_ballot_form
 from tests.unit.privacy.group import Group
 
 _ANSWERS = {"y": "yes", "~": "if_need_be", "n": "no"}

@@ -3,14 +3,14 @@
 import pytest
 from pydantic_core import to_json
 
+from negotiation.ballots import build_ballot_paper
 from negotiation.context.supersession import write_ballot_notice
+from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.context import Precedent, ProjectContext, RuleJudgement
 from parley.events.room import ContextRead
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
-from serving.api.room_view import RoomView
-from serving.api.submissions.ballots import build_ballot_paper
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
 from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 

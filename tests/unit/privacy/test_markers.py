@@ -15,9 +15,11 @@ from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
+from negotiation.ballots import build_ballot_paper
 from negotiation.mediator_llm import build_mediator
 from negotiation.messages import write_comment, write_note, write_position, write_withdrawal
 from negotiation.state import RoomHistory
+from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent
@@ -27,8 +29,6 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
-from serving.api.room_view import RoomView
-from serving.api.submissions.ballots import build_ballot_paper
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group

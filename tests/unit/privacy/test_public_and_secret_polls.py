@@ -4,11 +4,11 @@ import pytest
 from pydantic_core import to_json
 
 from graph.projection import build_project_facts
+from negotiation.ballots import build_ballot_paper
+from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
-from serving.api.room_view import RoomState
-from serving.api.submissions.ballots import build_ballot_paper
 from tests.unit.privacy.group import Group, label_options
 from tests.unit.privacy.polls import Poll, ask
 

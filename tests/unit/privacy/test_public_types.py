@@ -10,12 +10,12 @@ import pytest
 from pydantic import BaseModel, create_model
 
 from actors.rating.ballot import _seal_rating
+from negotiation.view import RoomState
 from parley.rooms.ballots import CountedBallot, PrivateRating, Veto
 from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question, QuestionPart, Turnout
 from parley.rooms.public import Public
 from serving.api.proposals import ProposalStatus, VoteOut
-from serving.api.room_view import RoomState
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
 from tests.fakes.room_people import view_openly

@@ -1,9 +1,8 @@
 """What other people do in a room never lifts somebody's veto. The twins and the room are real."""
 
-from typing import Any, cast
-
 import pytest
 
+from negotiation.ballots import fill_ballot
 from negotiation.corrections import read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
@@ -20,7 +19,6 @@ from parley.rooms.submissions import (
     Removed,
     Reopened,
 )
-from serving.api.participants import fill_ballot
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to peanuts."
@@ -98,7 +96,7 @@ async def test_an_option_that_is_added_again_has_a_new_id_and_no_votes() -> None
 
 async def read_form(group: Group, room: str) -> dict[str, str | None]:
     """Return what the page preselects on Vera's ballot, by label."""
-    [section] = await fill_ballot(await group.get_history(room), "vera", cast(Any, None))
+    [section] = fill_ballot(await group.get_history(room), "vera")
     return {row.option.label: row.answer or row.suggested for row in section.rows}
 
 

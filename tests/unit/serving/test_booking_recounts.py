@@ -47,6 +47,7 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
 
     class Journal:
         read = harness.journal.read
+        read_room = harness.journal.read_room
         append = harness.journal.append
 
         async def find_rooms(self, query: str, **_: object) -> list[str]:

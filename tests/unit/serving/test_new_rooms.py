@@ -7,6 +7,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.rooms import Rooms
 from parley.rooms.config import RoomConfig
 from serving.api.rooms import create_room
 from serving.auth.access import Access
@@ -19,7 +20,7 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
     world = TwinWorld({"ana": "Ana", "ben": "Ben"})
     limit = RATES["new rooms"].limit
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=("ana", "ben"))
-    services: Any = SimpleNamespace(adapters=world, hosts=AsyncMock())
+    services: Any = SimpleNamespace(adapters=world, rooms=Rooms(world.journal, world.clock))
     without_redis = AsyncMock(spend=AsyncMock(return_value=None))
     limiter = RateLimiter(1, without_redis, clock=lambda: 0.0)
 

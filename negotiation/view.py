@@ -1,21 +1,23 @@
-"""A room's state and events for one reader. Every route that shows anything of a room goes through `RoomView`."""
+"""A room's state and events for one reader. Whatever shows anything of a room goes through `RoomView`."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
 from typing import Literal
 
-from pydantic import ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field
 
+from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.turnout import get_turnout, has_answered_in_person
+from negotiation.own_view import OwnView
+from negotiation.parsing.interface import QuestionParser
 from negotiation.plans.review import build_review
 from negotiation.record import build_record
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.visibility import Reader, Visibility
 from parley.cost import PricedCost
-from parley.errors import RequestError
 from parley.events.room import (
     ActionRecorded,
     PassEnded,
@@ -28,6 +30,7 @@ from parley.events.room import (
 )
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.issues import Issue
+from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
@@ -51,12 +54,15 @@ from parley.rooms.public import (
 )
 from parley.rooms.question import format_option
 from parley.rooms.submissions import CountRetried, NoteCorrected, ProfileChanged, RoomAnswer, Vote
-from serving.api.schema import FreeText, Schema
-from serving.auth.access import Access
-from serving.auth.tokens import identify_caller
 
 
-class RoundSummary(Schema):
+class _Shown(BaseModel):
+    """Base class of what a reader gets. Unknown fields are rejected."""
+
+    model_config = ConfigDict(extra="forbid")
+
+
+class RoundSummary(_Shown):
     """The result of one round. Pass `at` as `as_of` to get the full state."""
 
     round: int
@@ -66,22 +72,16 @@ class RoundSummary(Schema):
     closed_by: CloseReason | None = Field(description="Set if it closed the room. The last such round is the decision.")
 
 
-class ActionIn(Schema):
-    """What was done about a decision."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"status": "done", "note": "Table booked for 19:00."}]})
-    status: Literal["accepted", "done"] = Field("done", description="`accepted` means that it will be done.")
-    note: FreeText = Field("", max_length=2_000, description="Visible to the project and the room's guests.")
-
-
-class ActionOut(ActionIn):
+class ActionOut(_Shown):
     """A recorded action."""
 
+    status: Literal["accepted", "done"] = Field("done", description="`accepted` means that it will be done.")
+    note: str = Field("", description="Visible to the project and the room's guests.")
     person: PersonId | None = Field(None, description="Who recorded it. Null for a program or the local owner.")
     at: datetime
 
 
-class RoomProgress(Schema):
+class RoomProgress(_Shown):
     """How far a room has come, and what it waits for."""
 
     text: str = Field(default="", description="How far a running count has come, in a sentence.")
@@ -97,7 +97,7 @@ class RoomProgress(Schema):
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
 
 
-class RoomPeople(Schema):
+class RoomPeople(_Shown):
     """Who takes part in a room, by UID."""
 
     participants: list[PersonId]
@@ -107,7 +107,7 @@ class RoomPeople(Schema):
     voted: list[str] = Field(description="Who has voted in person. If votes are secret, at most you.")
 
 
-class YourPart(Schema):
+class YourPart(_Shown):
     """What only the caller is shown of a room, and what they may do there."""
 
     ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
@@ -122,14 +122,14 @@ class YourPart(Schema):
     cost: PricedCost | None = Field(default=None, description="The room's LLM usage, if you manage it.")
 
 
-class FollowUp(Schema):
+class FollowUp(_Shown):
     """What has become of a room's decision."""
 
     actions: list[ActionOut] = Field(description="What was done about it, oldest first.")
     superseded: str = Field(default="", description="Says if later decisions have replaced it. Not with `as_of`.")
 
 
-class RoomState(Schema):
+class RoomState(_Shown):
     """A room as the caller may see it."""
 
     room_id: RoomId
@@ -154,24 +154,6 @@ class RoomState(Schema):
     you: YourPart
 
 
-async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
-    """Return the caller as a room's reader: who they are, whether they opened it or have a seat, and if as a guest.
-
-    Only the owner of a server without sign-in may read it as another `person`.
-
-    Raises:
-        RequestError: 403 if somebody else names a person who they are not.
-    """
-    caller = access.caller
-    if caller.owner:
-        return Reader(person, insider=True)
-    if person not in (None, caller.person):
-        raise RequestError("You can read a room only as yourself.", 403, "Leave `person` out.")
-    is_opener = config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
-    is_insider = is_opener or caller.person in config.proposal.participants
-    return Reader(caller.person, insider=is_insider, is_guest=await access.is_guest(config.proposal.project))
-
-
 class RoomView:
     """One room as one reader may see it.
 
@@ -188,19 +170,74 @@ class RoomView:
         """The filter that decides which of the room's options, messages, votes and results the reader sees."""
         return Visibility(self.history, self.reader)
 
+    @property
+    def id(self) -> str:
+        """The room's ID."""
+        return self.config.proposal.room
+
+    @property
+    def config(self) -> RoomConfig:
+        """The current configuration, for the server's checks. The reader gets the one in `build_state`."""
+        return self.history.get_config()
+
+    @property
+    def opening(self) -> RoomConfig:
+        """The configuration with which the room opened, likewise for the server."""
+        return self.events[0].narrow(RoomOpened).event.config
+
+    @property
+    def status(self) -> RoomStatus:
+        """Where the room is in its lifecycle."""
+        return self.history.status
+
+    @property
+    def version(self) -> int:
+        """The stream version of the room's last event."""
+        return self.history.version
+
+    @property
+    def changed_at(self) -> datetime:
+        """The time of the room's last event."""
+        return self.events[-1].occurred_at
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether the room has nothing to count."""
+        return self.history.is_settled
+
+    @property
+    def turnout(self) -> Turnout | None:
+        """How many had answered at the last count. None before the first, or if the room waits for nobody."""
+        result = self.history.last_count.result
+        return result.turnout if result else None
+
+    @property
+    def own(self) -> OwnView:
+        """What the room holds of the reader's own: their ballot, questions and messages."""
+        return OwnView(self.history, self.reader)
+
+    async def read_correction(self, issues: Sequence[IssueRequest], parser: QuestionParser) -> Sequence[Issue]:
+        """Parse the issues that an organiser would put in place of the room's. Raises RequestError (400, 409)."""
+        correction = await read_correction(self.history, issues, parser)
+        return correction.issues
+
     def rewind_to(self, version: int) -> "RoomView":
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
         past = RoomView([stored for stored in self.events if stored.version <= version], self.reader)
-        debate = self.history.debate
-        standing = {message.id for message in debate.list_messages()}
-
-        for then, now in zip(past.history.debate.contributions, debate.contributions, strict=False):
-            then.hidden_at = now.hidden_at
-            then.withdrawal = now.withdrawal
-        for then in past.history.debate.messages:
-            if then.content.id not in standing and not then.content.proposed:
-                then.hidden_at = then.hidden_at or self.history.version
+        past.history.hide_words_as_in(self.history)
         return past
+
+    def find_version(self, at: datetime) -> int | None:
+        """Return the room's stream version at a time, or None if it did not exist yet."""
+        return max((stored.version for stored in self.events if stored.occurred_at <= at), default=None)
+
+    def recall_decision(self, id: str) -> tuple[DecisionRecord, str]:
+        """Return the record and any adopted wording of the closing with this event ID, without what was withdrawn."""
+        closing = next(stored for stored in select(self.events, ResultReached) if str(stored.id) == id)
+        is_current = self.status == "closed" and closing == self.history.current.result_event
+        then = self if is_current else self.rewind_to(closing.version)
+        winner = closing.event.result.winner
+        return then.build_record(), winner.wording if winner else ""
 
     def build_record(self) -> DecisionRecord:
         """Return the room's result in words, with the reasons that the reader may see."""
@@ -249,7 +286,7 @@ class RoomView:
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),
             ),
-            follow_up=FollowUp(actions=list_actions(self.events)),
+            follow_up=FollowUp(actions=_list_actions(self.events)),
             you=YourPart(
                 ballot=shown.find_own_ballot(),
                 has_answered=has_answered_in_person(history, self.reader.person or ""),
@@ -263,6 +300,10 @@ class RoomView:
         """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
         issues = self.history.get_config(self.shown.round).proposal.issues
         return {option.id: format_option(option, issues) for option in self.shown.options}
+
+    def list_frames(self, after: int = 0) -> list[tuple[str, Frame | ActionOut | None]]:
+        """Return the event stream as (name, frame), without its first `after` events. A hidden one has no frame."""
+        return [(name, self.publish_event(stored)) for name, stored in self.list_observable()[after:]]
 
     def list_observable(self) -> list[tuple[str, StoredEvent]]:
         """Return the posted messages and the events that pass `_is_observable`, as (name in the event stream, event).
@@ -298,7 +339,7 @@ class RoomView:
             case RoundFailed(code=code, error=error):
                 return FailureFrame(at=at, code=code, error=error)
             case ActionRecorded():
-                return list_actions([stored])[0]
+                return _list_actions([stored])[0]
             case _:
                 return Frame(at=at)
 
@@ -346,7 +387,7 @@ class RoomView:
             )
 
 
-def list_actions(events: Sequence[StoredEvent]) -> list[ActionOut]:
+def _list_actions(events: Sequence[StoredEvent]) -> list[ActionOut]:
     """List what these events record as done or promised about a room's decision."""
     return [
         ActionOut(status=stored.event.status, note=stored.event.note, person=stored.event.person, at=stored.occurred_at)

@@ -1,0 +1,149 @@
+"""Gives a room's input its idempotency key, recognises a retry, and limits how much a person can submit."""
+
+from collections.abc import Sequence
+
+from negotiation.journal import build_submission_events
+from negotiation.messages import build_comment_events
+from negotiation.state import RoomHistory
+from parley.clock import next_timestamp
+from parley.errors import RequestError
+from parley.events.room import ActionRecorded, SupersessionConfirmed
+from parley.identity import derive_id
+from parley.journal import NewEvent, StoredEvent, select
+from parley.ports import Clock
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.submissions import (
+    AttendanceChanged,
+    BallotAccepted,
+    CandidateAnswer,
+    CloseRequested,
+    DeadlineChanged,
+    GroupSizeChanged,
+    IssuesReviewed,
+    Joined,
+    Left,
+    NoteCorrected,
+    PassRequested,
+    Removed,
+    Reopened,
+    Submission,
+    Vote,
+)
+
+FollowUpEvent = ActionRecorded | SupersessionConfirmed
+"""What has become of a decision. It is no submission, because no count depends on it."""
+
+_MAX_ACTIONS = 100
+_MAX_SUBMISSIONS = 50
+"""The limit per kind, person and room."""
+
+
+def build_input_events(
+    history: RoomHistory, submission: Submission, clock: Clock, *, key: str | None = None, reopen: bool = False
+) -> list[NewEvent]:
+    """Build the events to append together for a submission, its own last. There are none if it has no effect.
+
+    Args:
+        key: Its idempotency key. By default, one is derived. What a person says or takes back has its own.
+        reopen: Reopen the room for it, if it is closed.
+
+    Raises:
+        RequestError: The room does not accept it in its present state, or its person has sent too many (409).
+    """
+    if isinstance(submission, Message | NoteCorrected | Withdrawal):
+        return build_comment_events(history, submission, clock)
+    return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
+
+
+def _derive_key(history: RoomHistory, submission: Submission) -> str:
+    """Derive a submission's idempotency key from its content and its person's count of that kind.
+
+    The count tells a retry from a return to an earlier answer. Raises RequestError (409) if it has reached the limit.
+    """
+    if isinstance(submission, PassRequested):
+        return f"pass:{len(history.debate.passes)}:{bool(submission.person)}"
+
+    earlier = len(history.list_submitted(submission.person, submission.kind))
+    if earlier >= _MAX_SUBMISSIONS and not isinstance(submission, Left | Removed):  # Nobody can use up their removal.
+        problem = f"The limit of {_MAX_SUBMISSIONS} submissions is reached."
+        raise RequestError(problem, 409, "Open a new one: POST /rooms.")
+    return derive_id("submission", str(earlier), submission.model_dump_json()).hex
+
+
+def find_original(history: RoomHistory, submission: Submission) -> StoredEvent | None:
+    """Return the event of which a submission is only a retry, or None if it is new."""
+    earlier = history.list_submitted(submission.person, submission.kind)
+    if earlier and earlier[-1].event.submission == submission and not _is_renewal(submission, history):
+        return earlier[-1]
+    return None
+
+
+def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
+    """Return whether a submission has an effect even if it repeats its person's last one of that kind.
+
+    It does if the room has moved on since: for example, a question is open again, or a reopened room has closed.
+    """
+    match submission:
+        case Vote(card=str(card)):
+            return card not in history.get_submissions().answered_questions
+        case Vote(person=person):  # it may cover a newer limit, or replace a later answer
+            *_, last = history.get_submissions().list_input(person)
+            return last != submission or any(asked.is_binding for asked in history.list_open_questions(person))
+        case BallotAccepted(person=person, question=""):
+            return person not in history.get_submissions().confirmed_by
+        case BallotAccepted(person=person):
+            return person not in history.get_submissions().skipped_by
+        case CandidateAnswer(question=question):
+            return question not in history.get_submissions().answered_questions
+        case PassRequested():  # Its key makes the requests during one pass share the next.
+            return True
+        case IssuesReviewed():
+            return not history.get_submissions().has_confirmed_context
+        case Reopened():
+            return history.status != "open"
+        case CloseRequested():
+            return history.is_settled or not history.list_since_closing(CloseRequested)
+        case DeadlineChanged():
+            return not history.list_since_closing(DeadlineChanged)
+        case _:  # Callers compare a change of the group with the current state.
+            return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
+
+
+def build_follow_up(events: Sequence[StoredEvent], event: FollowUpEvent, clock: Clock) -> NewEvent | None:
+    """Build the event that adds a follow-up to a room's `events`, or return None if it changes nothing.
+
+    Raises:
+        RequestError: It does not fit the room's decision, or the room has too many (409).
+    """
+    history = RoomHistory(events)
+    last = events[-1]
+    if last.event == event:
+        return last  # Appending it again changes nothing.
+
+    if isinstance(event, ActionRecorded):
+        _check_action(history, earlier=len(select(events, ActionRecorded)))
+    elif not _changes_supersession(history, event):
+        return None
+
+    key = f"{event.kind}:{derive_id(event.kind, last.version, event.model_dump_json()).hex}"
+    return NewEvent(stream=last.stream, key=key, occurred_at=next_timestamp(clock, last.occurred_at), event=event)
+
+
+def _check_action(history: RoomHistory, earlier: int) -> None:
+    """Raise RequestError (409) unless the room is closed, and takes another action after so many `earlier` ones."""
+    if history.status != "closed":
+        raise RequestError("The room is not closed.", 409, "Record an action once it has a decision.")
+    if earlier >= _MAX_ACTIONS:
+        raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
+
+
+def _changes_supersession(history: RoomHistory, answer: SupersessionConfirmed) -> bool:
+    """Return whether an answer changes what the room replaces. Raises RequestError (409) for an unrelated decision."""
+    context = history.get_context()
+    if all((precedent.decision, precedent.item) != (answer.decision, answer.item) for precedent in context.precedents):
+        raise RequestError(
+            "This room's voters were not warned of that decision.",
+            409,
+            "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
+        )
+    return context.confirm(answer.decision, answer.item, replaces=answer.replaces) != context

@@ -1,0 +1,129 @@
+"""Builds the ballot that a person is shown, and checks that their answer is about that ballot."""
+
+from typing import Literal
+
+from negotiation.outcomes.turnout import has_answered_in_person, list_answered
+from negotiation.people.ballot_form import (
+    BallotForm,
+    BallotProposal,
+    BallotSection,
+    Ratings,
+    find_mediated_answer,
+    list_standing_marks,
+)
+from negotiation.people.ballot_paper import BallotPaper
+from negotiation.people.own_vote import OwnVote
+from negotiation.state import RoomHistory
+from negotiation.visibility import Reader, Visibility
+from parley.errors import RequestError
+from parley.rooms.outcomes import Question
+from parley.rooms.question import format_option
+from parley.rooms.submissions import CandidateAnswer, Submission, Vote
+
+
+def build_ballot_paper(history: RoomHistory) -> BallotPaper:
+    """Return the issues and options on which people can vote now.
+
+    They come from the latest count that has options for the current issues. Without one, there are only the issues.
+    """
+    proposal = history.get_config().proposal
+    for record in reversed(history.completed_rounds):
+        if record.options and history.get_config(record).proposal.issues == proposal.issues:
+            options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
+            shown = Visibility(history, Reader(insider=True))
+            issues = [shown.restrict_issue(issue) for issue in history.build_proposal(record).issues]
+            return BallotPaper(issues, list(filter(shown.publish_option, options)))
+    return BallotPaper(proposal.issues, ())
+
+
+def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
+    """Return the form on which a person marks the room's current options."""
+    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
+
+
+def find_twin_ratings(history: RoomHistory, person: str) -> Ratings:
+    """Return the ratings on the latest ballot of a person's twin. There are none before it has cast one."""
+    for count in reversed(history.rounds):
+        if person in count.ballots:
+            return count.ballots[person].index_ratings()
+    return {}
+
+
+def fill_ballot(history: RoomHistory, person: str | None, predicted: Ratings | None = None) -> list[BallotSection]:
+    """Return a room's ballot with a person's own answers and their twin's suggestions, or blank if `person` is None.
+
+    `predicted` takes the place of the twin's ballot, for somebody without a seat.
+    """
+    form = build_ballot_form(history, person or "")
+    if not person:
+        return form.list_sections((), {})
+
+    ratings = find_twin_ratings(history, person) if predicted is None else predicted
+    submissions = history.get_submissions()
+    marks = list_standing_marks(person, submissions, ratings)
+    own = OwnVote(person, submissions)
+    return form.list_sections(marks, {target: own.drop_confirmed(target, rating) for target, rating in ratings.items()})
+
+
+def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
+    """Return the mediator's proposal with any answer of the person's, or None if no proposal is on the ballot."""
+    paper = build_ballot_paper(history)
+    option = paper.mediated
+    if option is None:
+        return None
+
+    answer = None
+    in_doubt = False
+    counted = history.last_count.counted.get(person or "")
+    if counted and (rating := counted.find_rating(option.id)):
+        answer = find_mediated_answer(OwnVote(counted.person, history.get_submissions()), rating)
+        in_doubt = rating.status == "unknown"
+    return BallotProposal(
+        id=option.id,
+        label=format_option(option, paper.issues),
+        wording=option.wording,
+        answer=answer,
+        in_doubt=in_doubt,
+    )
+
+
+def find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twin"] | None:
+    """Return whether the person or their twin has answered the room, or None if they are still awaited."""
+    count = history.last_count
+    if has_answered_in_person(history, person):
+        return "you"
+    return "twin" if count.result and person in list_answered(history, count, count.result) else None
+
+
+def check_version(history: RoomHistory, version: int | None) -> None:
+    """Raise RequestError (409) if the room's options were edited since this `version` of its ballot. None passes."""
+    if version not in (None, history.get_submissions().version):
+        raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+
+
+def check_answer(history: RoomHistory, question: Question, answer: Submission) -> None:
+    """Raise RequestError (409) if an answer favours an option that has gone since its question was asked.
+
+    A refusal passes, because a veto stays with its time or label.
+    """
+    asked_about = history.consents.get_version(question.id)
+    removed = history.consents.compare(asked_about, history.get_submissions().version).removed
+    marks = answer.marks if isinstance(answer, Vote | CandidateAnswer) else ()
+    if any(mark.is_in_favour and mark.target in removed for mark in marks):
+        raise RequestError("The options have changed since you were asked.", 409, "Reload the ballot, and vote there.")
+
+
+def check_filled(history: RoomHistory, person: str, predicted: Ratings | None) -> None:
+    """Raise RequestError (409) if a person's ballot has a blank row, or no answer at all.
+
+    `predicted` stands in for a ballot that their twin has yet to cast.
+    """
+    ratings = find_twin_ratings(history, person) or predicted or {}
+    marks = list_standing_marks(person, history.get_submissions(), ratings)
+    sections = build_ballot_form(history, person).list_sections(marks, ratings)
+    rows = [row for section in sections for row in section.rows]
+
+    if blank := [row.option.label for row in rows if row.is_blank]:
+        raise RequestError(f"Your twin does not know your view on: {', '.join(blank)}.", 409, "Vote yourself.")
+    if not any(row.answer or row.suggested for row in rows):
+        raise RequestError("Your twin has filled in nothing that you could accept.", 409, "Vote yourself.")

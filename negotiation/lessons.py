@@ -1,0 +1,62 @@
+"""Finds what twins should learn from a room's input. `actors/learning.py` turns that into their events."""
+
+from dataclasses import replace
+
+from negotiation.ballots import build_ballot_paper, find_twin_ratings
+from negotiation.commands import RoomInput
+from negotiation.people.ballot_paper import BallotPaper
+from negotiation.people.own_vote import OwnVote
+from negotiation.state import RoomHistory
+from parley.rooms.lessons import GoalLesson, Lesson, VoteLesson
+from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Vote
+
+
+def find_lesson(history: RoomHistory, given: RoomInput) -> Lesson | None:
+    """Return what twins should learn from input that a room is about to store, if anything."""
+    match given.submission:
+        case Vote() | CandidateAnswer() as vote:
+            return _describe_vote(history, vote, given.paper or build_ballot_paper(history), given.why)
+        case IssuesReviewed() as review:
+            return _find_new_goals(history, review)
+        case _:
+            return None
+
+
+def _describe_vote(
+    history: RoomHistory, given: Vote | CandidateAnswer, paper: BallotPaper, why: str
+) -> VoteLesson | None:
+    """Put a vote or answer beside the twin's ballot and what it replaces. None for a card on options since edited."""
+    person = given.person
+    proposal = history.get_config().proposal.replace(issues=paper.issues)
+    lesson = VoteLesson(given, proposal, paper.options, find_twin_ratings(history, person), why)
+    if isinstance(given, CandidateAnswer):
+        ballots = [count.ballots[person] for count in history.rounds if person in count.ballots]
+        return replace(lesson, objections=[objection for ballot in ballots for objection in ballot.objections])
+
+    submissions = history.get_submissions()
+    standing = [own.mark for own in OwnVote(person, submissions).marks.values()]
+    if given.card:  # It adds to their vote.
+        if given.version != submissions.version:
+            return None
+        rated = {mark.issue for mark in given.marks}
+        marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
+        return replace(lesson, given=given.replace(marks=marks))
+
+    earlier = submissions.list_votes(person)
+    if not earlier:
+        return lesson
+    last = earlier[-1]
+    return replace(lesson, replaced=last.replace(marks=standing) if last.card else last)
+
+
+def _find_new_goals(history: RoomHistory, review: IssuesReviewed) -> GoalLesson | None:
+    """Return the goals that a review changes, with everybody who has voted or answered. None if it changes none."""
+    proposal = history.get_config().proposal
+    before = {(issue.name, issue.goal) for issue in proposal.issues}
+    changed = [issue for issue in review.issues if (issue.name, issue.goal) not in before]
+    if not changed:
+        return None
+
+    submissions = history.get_submissions().values()
+    voters = {submission.person for submission in submissions if isinstance(submission, Vote | CandidateAnswer)}
+    return GoalLesson(proposal.room, {issue.name: issue.goal for issue in changed}, sorted(voters))

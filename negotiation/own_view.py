@@ -1,0 +1,131 @@
+"""What a room holds of one reader's own, which nobody else may see."""
+
+from collections.abc import Collection
+from datetime import datetime
+from typing import Literal
+
+from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings, find_who_answered
+from negotiation.messages import write_withdrawal
+from negotiation.outcomes.turnout import has_answered_in_person
+from negotiation.people.ballot_form import BallotProposal, BallotSection, Ratings
+from negotiation.people.config_changes import was_removed
+from negotiation.reopening import Role, may_reopen
+from negotiation.state import RoomHistory
+from negotiation.visibility import Reader, Visibility
+from parley.options import Option
+from parley.rooms.ballots import Rating
+from parley.rooms.debate import Withdrawal
+from parley.rooms.outcomes import Question
+from parley.rooms.question import RoomQuestion
+from parley.rooms.results import VetoRecord
+
+
+class OwnView:
+    """A reader's own ballot, questions and messages in a room. A reader who is no person has a blank ballot."""
+
+    def __init__(self, history: RoomHistory, reader: Reader) -> None:
+        self._history = history
+        self._reader = reader
+        self._person = reader.person or ""
+
+    @property
+    def was_removed(self) -> bool:
+        """Whether they were removed, and have not been let in again."""
+        return was_removed(self._person, self._history.get_submissions().list_input(self._person))
+
+    @property
+    def has_answered(self) -> bool:
+        """Whether they have answered in person."""
+        return has_answered_in_person(self._history, self._person)
+
+    @property
+    def has_twin_rated(self) -> bool:
+        """Whether their twin has rated any option here."""
+        return bool(find_twin_ratings(self._history, self._person))
+
+    @property
+    def ballot_version(self) -> int:
+        """How often the options have been edited."""
+        return self._history.get_submissions().version
+
+    def may_reopen(self, role: Role, now: datetime) -> bool:
+        """Return whether the room is closed, and this role alone lets them reopen it."""
+        return may_reopen(self._history, self._person, role, now)
+
+    def build_ballot_question(self) -> RoomQuestion:
+        """Build the room's question with the options on their ballot, for their twin to rate."""
+        issues = build_ballot_form(self._history, self._person).issues
+        return self._history.get_config().proposal.with_issues(issues)
+
+    def fill_ballot(self, predicted: Ratings | None = None) -> list[BallotSection]:
+        """Return the ballot with their answers, and suggestions from their twin's ballot or else from `predicted`."""
+        return fill_ballot(self._history, self._person, predicted)
+
+    def fill_proposal(self) -> BallotProposal | None:
+        """Return the mediator's proposal with any answer of theirs, or None if no proposal is on the ballot."""
+        return fill_proposal(self._history, self._person)
+
+    def find_who_answered(self) -> Literal["you", "twin"] | None:
+        """Return whether they or their twin have answered the room, or None if they are still awaited."""
+        return find_who_answered(self._history, self._person)
+
+    def find_question(self, id: str) -> Question | None:
+        """Return the question with this ID, if the room has put it to them."""
+        question = self._history.find_question(id)
+        return question if question and question.person == self._person else None
+
+    def list_ratings(self) -> list[tuple[str, str, Rating]]:
+        """List their twin's ratings at the last count as (issue name, label, rating), without withdrawn options."""
+        count = self._history.last_count
+        if self._person not in count.ballots:
+            return []
+
+        ratings = count.ballots[self._person].index_ratings()
+        lost = self._history.find_lost_candidates(count)
+        rated = []
+        for issue in self._history.build_proposal(count).issues:
+            for candidate in issue.candidates:
+                rating = ratings.get((issue.name, candidate.id))
+                if rating is not None and candidate.id not in lost:
+                    rated.append((issue.name, candidate.label, rating))
+        return rated
+
+    def list_vetoes(self) -> list[VetoRecord]:
+        """List their vetoes in the latest published result, without those of withdrawn options."""
+        count = self._history.published
+        if count is None or count.result is None:
+            return []
+
+        shown = Visibility(self._history, self._reader)
+        hidden = {option.id for option in count.options if shown.publish_option(option) is None}
+        hidden.update(self._history.find_lost_candidates(count))
+        return [cast for cast in count.result.tally.vetoes if cast.person == self._person and cast.option not in hidden]
+
+    def find_overruled_limit(self, winner: Option) -> str | None:
+        """Return the ID of the limit for which they vetoed the decided option: "" if unknown, None without a veto."""
+        count = self._history.decision
+        if count is None or self._person not in count.list_vetoers(winner):
+            return None
+        ballot = count.counted.get(self._person)
+        rating = ballot and ballot.find_rating(winner.id)
+        return rating.veto.evidence_id if rating and rating.veto else ""
+
+    def list_hidden_messages(self) -> Collection[str]:
+        """List the IDs of the hidden messages, which their twin's explanations must not repeat."""
+        return self._history.debate.list_hidden_ids()
+
+    def list_noted_entries(self) -> list[str]:
+        """List the IDs of the entries in their twin's confidential note."""
+        opening = self._history.debate.openings.get(self._person)
+        return [source.id for source in opening.note] if opening else []
+
+    def write_withdrawal(self, message: str) -> Withdrawal:
+        """Return the withdrawal of their message with this ID. Raises RequestError (404).
+
+        For a reader who is no person, as on a server without sign-in, it may be anybody's.
+        """
+        return write_withdrawal(self._history, message, self._reader.person)
+
+    def collect_used_entries(self, withdrawal: Withdrawal) -> set[str]:
+        """Return the IDs of the entries from which a twin wrote the message that this would withdraw."""
+        return set(self._history.debate.collect_used(withdrawal.message or ""))
