@@ -1,7 +1,7 @@
 """The `Journal` and `Leases` contracts, on external Postgres, embedded Postgres and in memory."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -17,8 +17,8 @@ from parley.clock import FixedClock
 from parley.errors import ClosingConflict, Fenced
 from parley.events.room import ResultReached, Submitted
 from parley.identity import derive_id
-from parley.journal import NewEvent
-from parley.ports import Journal, Leases
+from parley.journal import NewEvent, StoredEvent
+from parley.ports import Journal, Leases, LockingJournal
 from parley.records import Fence
 from parley.rooms.submissions import Vote
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -195,3 +195,13 @@ async def test_of_a_vote_and_a_closing_that_cross_only_one_is_stored(adapter: Ad
         results = await asyncio.gather(*appends, return_exceptions=True)
         assert {type(outcome) for outcome in results} == {list, ClosingConflict}
         assert await adapter.journal.head(stream) == 2
+
+
+async def test_each_locked_append_sees_those_before_it(journal: LockingJournal) -> None:
+    stream = new_stream("room")
+
+    def take_next_number(earlier: Sequence[StoredEvent]) -> list[NewEvent]:
+        return [event_of(stream, str(len(earlier)), Submitted(submission=Vote(person="ana")))]
+
+    await asyncio.gather(*(journal.append_locked(stream, [Submitted], take_next_number, "t") for _ in range(4)))
+    assert [stored.key for stored in await journal.read(stream)] == ["0", "1", "2", "3"]

@@ -48,7 +48,6 @@ from serving.api.rooms import (
     RoomIn,
     RoomOut,
     load_room,
-    load_room_events,
     open_room,
     stream_room_events,
     wait_for_room,
@@ -333,7 +332,7 @@ async def test_an_interrupted_removal_can_be_repeated(services: Services, monkey
     monkeypatch.setattr(Hosts, "start_room", AsyncMock())
     await leave_project(services, act_as(services, "owner"), CLUB, "opener", discard=True)
     for room in rooms:
-        assert RoomHistory(await load_room_events(room.room_id, services)).status == "cancelled"
+        assert RoomHistory(await services.adapters.journal.read_room(room_address(room.room_id))).status == "cancelled"
     assert await services.adapters.registry.get_memberships("opener") == set()
 
 

@@ -1,0 +1,112 @@
+"""`Rooms`, the entry point: retries, races with a closing, and what twins learn. The twins and the room are real."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from unittest.mock import patch
+
+import pytest
+
+from actors.learning import ChoiceLearner
+from negotiation.commands import CastVote, TakeSeat
+from negotiation.rooms import Rooms
+from negotiation.seats import ApprovalNeeded, NotSeated
+from parley.errors import RequestError
+from parley.events.twin import ChoiceMade
+from parley.identity import room_address, twin_address
+from parley.journal import NewEvent, StoredEvent, select
+from parley.rooms.submissions import CloseRequested, ContextChanged, Joined
+from tests.unit.privacy.group import Group
+
+
+@pytest.fixture
+async def group() -> Group:
+    return await Group.create(ana="I love pizza. I hate sushi.", ben="I love pizza.", cleo="I love sushi.", dev="")
+
+
+@pytest.fixture
+async def room(group: Group) -> str:
+    return await group.decide("Pizza", "Sushi", participants=("ana", "ben"), expected=3)
+
+
+@pytest.fixture
+def rooms(group: Group) -> Rooms:
+    world = group.world
+
+    async def next_time(person: str) -> datetime:
+        return world.clock.advance(timedelta(seconds=1))
+
+    learner = ChoiceLearner(world.journal, world.clock, next_time, is_private=lambda text: False)
+    return Rooms(world.journal, world.clock, learner=learner)
+
+
+async def list_choices(group: Group, person: str) -> list[StoredEvent[ChoiceMade]]:
+    return select(await group.world.journal.read_all(twin_address(person)), ChoiceMade)
+
+
+async def test_a_twin_learns_a_vote_in_its_transaction(group: Group, rooms: Rooms, room: str) -> None:
+    receipt = await rooms.submit(room, CastVote("ana", option="Sushi"))
+
+    [choice] = await list_choices(group, "ana")
+    vote = await group.world.journal.find_by_id(receipt.id)
+    assert choice.transaction_id == vote.transaction_id
+    assert choice.event.decision.best.label == "Sushi"
+    assert choice.event.decision.best.expected < 2
+
+
+async def test_a_newcomers_vote_is_learned_without_a_prediction(group: Group, rooms: Rooms, room: str) -> None:
+    await rooms.submit(room, TakeSeat(Joined(person="cleo", name="Cleo"), vote=CastVote("cleo", option="Sushi")))
+
+    [choice] = await list_choices(group, "cleo")
+    assert choice.event.decision.best.label == "Sushi"
+    assert choice.event.decision.best.expected is None
+
+
+async def test_a_retry_adds_nothing_but_a_return_to_an_earlier_vote_does(group: Group, rooms: Rooms, room: str) -> None:
+    votes = [CastVote("ana", option=option) for option in ("Sushi", "Sushi", "Pizza", "Sushi")]
+    first, retry, _, returned = [await rooms.submit(room, vote) for vote in votes]
+
+    assert retry == first
+    assert returned.id != first.id
+    assert len(await list_choices(group, "ana")) == 3
+
+
+async def test_a_vote_needs_a_seat(rooms: Rooms, room: str) -> None:
+    with pytest.raises(NotSeated):
+        await rooms.submit(room, CastVote("cleo", option="Sushi"))
+
+
+async def test_the_last_seat_is_given_once(group: Group, rooms: Rooms, room: str) -> None:
+    journal = group.world.journal
+    with patch.object(journal, "read_room", return_value=await journal.read_all(room_address(room))):
+        await rooms.submit(room, TakeSeat(Joined(person="cleo", name="Cleo")))
+        with pytest.raises(ApprovalNeeded):
+            await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), vote=CastVote("dev", option="Sushi")))
+    assert await list_choices(group, "dev") == []
+
+
+@pytest.mark.parametrize(("role", "refusal"), [(None, "is closed"), ("guest", "may not reopen")])
+async def test_a_vote_that_a_closing_overtakes_is_judged_again(
+    group: Group, rooms: Rooms, room: str, role: str | None, refusal: str
+) -> None:
+    journal = group.world.journal
+    while_open = await journal.read_all(room_address(room))
+    await group.submit(room, CloseRequested())
+    closed = await journal.read_all(room_address(room))
+
+    with (
+        patch.object(journal, "read_room", side_effect=[while_open, closed]),
+        pytest.raises(RequestError, match=refusal),
+    ):
+        await rooms.submit(room, CastVote("ana", option="Sushi"), reopen_as=role)
+    assert await list_choices(group, "ana") == []
+
+
+async def test_news_reaches_the_rooms_that_are_still_open(group: Group, rooms: Rooms, room: str) -> None:
+    closing = await group.decide("Pizza", "Sushi", expected=5)
+
+    async def close_and_commit(events: Sequence[NewEvent]) -> list[StoredEvent]:
+        await group.submit(closing, CloseRequested(), reopen=False)
+        return await group.world.journal.append(events, "test")
+
+    stored = await rooms.submit_to_all([closing, "deleted", room], ContextChanged(), close_and_commit)
+    assert [event.stream for event in stored] == [room_address(room)]
