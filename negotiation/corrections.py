@@ -4,6 +4,7 @@ An ID stands for one label and time for good, so that no vote reaches an option 
 After the first vote, options can be added and removed, but not edited.
 """
 
+from parley.rooms.submissions import Agreed
 from collections.abc import Sequence
 from itertools import count
 
@@ -30,7 +31,8 @@ async def read_correction(
     """
     config = history.get_config()
     current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
-    fixed = current if history.get_submissions().select(Vote) else {}
+    submissions = history.get_submissions()
+    fixed = current if submissions.select(Vote) or submissions.select(Agreed) else {}
     offered = _list_offered(history)
 
     identified = []

@@ -4,6 +4,8 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
                      ^----reopen-----'
 """
 
+from parley.rooms.submissions import Agreed
+from negotiation.outcomes.responses import find_leader
 from collections.abc import Collection
 from datetime import datetime
 
@@ -64,12 +66,15 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
 def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
 
-    A reopened room does not wait for its turnout a second time. It needs only a winner, unless it was told to stay
-    open.
+    A reopened room whose decision stands does not wait a second time, unless it was told to stay open.
     """
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
-        return result.winner is not None and not any(reopening.stays_open for reopening in reopenings)
+        if result.winner is None or any(reopening.stays_open for reopening in reopenings):
+            return False
+        decided = history.closings[-1].result
+        if decided and decided.winner and decided.winner.is_same_result(result.winner):
+            return True
     return result.turnout is not None and result.turnout.is_complete and not has_doubted_vote(history, result, members)
 
 
@@ -110,7 +115,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
 
     match history.status:
         case "draft":
-            if isinstance(submission, Vote | RoomAnswer | CloseRequested | Reopened):
+            if isinstance(submission, Vote | Agreed | RoomAnswer | CloseRequested | Reopened):
                 raise RequestError("The room is still a draft.", 409, "Its organiser has to confirm the question.")
             return [submission]
         case "open":
@@ -174,13 +179,27 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     """Return what an open room appends: anything but a reopening.
 
     Raises:
-        RequestError: A vote or a reopening comes after voting has ended (409).
+        RequestError: Voting has ended, or an agreement is not to what leads (409).
     """
-    if not isinstance(submission, Vote | Reopened):
+    if not isinstance(submission, Vote | Agreed | Reopened):
         return [submission]
     if _has_voting_ended(history, now):
         raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
-    return [submission] if isinstance(submission, Vote) else []
+    if isinstance(submission, Agreed):
+        check_agreement(history, submission)
+    return [] if isinstance(submission, Reopened) else [submission]
+
+
+def check_agreement(history: RoomHistory, agreement: Agreed) -> None:
+    """Raise RequestError (409) unless the option leads. A secret poll refuses all alike, which reveals nothing."""
+    if history.is_secret:
+        raise RequestError("A secret poll does not show what leads.", 409, "Vote on your ballot.")
+
+    leader = find_leader(history)
+    if leader is None:
+        raise RequestError("Nothing leads at the moment.", 409, "Vote on your ballot.")
+    if leader.id != agreement.option:
+        raise RequestError("Something else leads by now.", 409, "Read the room again, then agree or object.")
 
 
 def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
@@ -237,7 +256,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
         case CloseRequested(accept=accept):
             accepts_time = accept is not None and not result.winner
             return reopened if accepts_time or history.awaits_acceptance(history.current) else []
-        case Vote() | RoomAnswer() | DeadlineChanged():
+        case Vote() | Agreed() | RoomAnswer() | DeadlineChanged():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
         case _:
             return [submission]

@@ -26,6 +26,7 @@ def select_questions(
     ending: Ending,
     required: Sequence[Question],
     ratings: Sequence[UsefulRating],
+    delegating: set[str],
     submissions: Submissions,
 ) -> list[Question]:
     """Return the required questions, then cards, then a few on availability or open opinions. Nobody gets two.
@@ -35,11 +36,12 @@ def select_questions(
         ending: How it ends.
         required: The questions about hard limits.
         ratings: Those that could change the result, the most valuable first.
+        delegating: Who leaves their ratings to their twin, and so gets only required questions.
         submissions: Those that the round includes.
     """
     config = inputs.config
     answered = submissions.answered_questions
-    excused = {question.person for question in required} | submissions.skipped_by
+    excused = {question.person for question in required} | delegating
     cards = deal_cards(inputs, [rating for rating in ratings if rating.person not in excused], submissions)
     excused.update(card.person for card in cards)
 

@@ -277,13 +277,23 @@ class _Writer:
         self.winner = None if self._is_open and result.outcome == "tied" else result.winner
 
     def state_count(self) -> str:
-        """Say how many ballots were counted and, if the reader may know, how many were cast by hand. "" for none."""
+        """Say how many ballots were counted and, if the reader may know, how many were cast by hand. "" for none.
+
+        If the room has closed without everybody's answer, say instead for how many people their twins stood in.
+        """
         present = self._result.tally.present
         by_hand = len(self._shown.votes.voters)
         if not present:
             return ""
 
         counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
+        turnout = get_turnout(self._history)
+        stand_ins = present - turnout.answered if turnout and not self._is_open else 0
+        if stand_ins == 1:
+            return f"{counted}. A twin stood in for 1 person who had not answered."
+        if stand_ins > 1:
+            return f"{counted}. Twins stood in for {stand_ins} people who had not answered."
+
         if not self._shown.shows_votes or present == 1:
             return f"{counted}."
         if by_hand >= present:

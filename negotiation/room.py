@@ -5,6 +5,7 @@
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
 
+from parley.rooms.submissions import Agreed
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -251,7 +252,7 @@ class Room:
 
         Votes wait for the next round, because a stream of them must not keep a count from finishing.
         """
-        return any(not isinstance(submission, Vote) for submission in self._history.list_new_submissions())
+        return any(not isinstance(submission, Vote | Agreed) for submission in self._history.list_new_submissions())
 
     async def _prepare_closing(self, twins: Panel) -> Count:
         """Return the final count before closing, from fresh ballots, so that every hard limit is checked once more.

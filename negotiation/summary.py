@@ -1,5 +1,6 @@
 """Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
 
+from negotiation.outcomes.responses import find_response
 from datetime import datetime
 
 from negotiation.context.supersession import list_warnings, write_ballot_notice
@@ -86,12 +87,9 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 
 
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:
-    """Return who has voted, rated something in an answer, or accepted their twin's ballot."""
-    submissions = history.get_submissions()
-    answers = submissions.select(CandidateAnswer)
-    voters = {answer.person for answer in answers if any(mark.is_rating for mark in answer.marks)}
-    voters.update(vote.person for vote in submissions.select(Vote))
-    return tuple(sorted(voters | submissions.accepted_by))
+    """Return the participants who have an answer that holds for what leads."""
+    participants = history.get_config().proposal.participants
+    return tuple(sorted(person for person in participants if find_response(history, person) != "none"))
 
 
 def _locate_unsent(history: RoomHistory) -> dict[str, int]:

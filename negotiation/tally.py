@@ -3,6 +3,8 @@
 ballots and own votes -> listed options -> voting rule -> the mediator's proposal against the leader -> questions
 """
 
+from negotiation.options.opinions import list_targets
+from negotiation.outcomes.mediated import is_known
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -95,7 +97,10 @@ def count_room(
     free = teller.hold_contest(known)
     unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
     contest = teller.bar_unrated(free, unrated)
-    result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
+    if teller.is_blind_lead(contest):
+        contest = replace(contest, ending=Ending("no_opinion"))
+    awaited = teller.list_awaited(free.ending.winner, unrated, teller.list_delegating(contest))
+    result = teller.build_result(contest, awaited)
 
     pool = contest.whole.pool
     counted = {ballot.person: ballot for ballot in contest.counted}
@@ -103,8 +108,6 @@ def count_room(
         record = replace(history.current, pool=pool, counted=counted)
         turnout = count_turnout(history, record, result, members, teller.votes)
         result = result.replace(turnout=turnout)
-        if not turnout.answered and teller.awaits_first_answer:
-            result = _withhold_winner(result)
 
     return Count(
         proposal=teller.proposal,
@@ -180,11 +183,7 @@ class _Teller:
         """Whether the room waits for people's ratings. A plan is reviewed, not rated."""
         return self.config.wait_for_people and self.proposal.plan is None
 
-    @property
-    def awaits_first_answer(self) -> bool:
-        """Whether the room waits for people, none has voted or answered, and it is neither decided nor closing."""
-        has_input = any(self.votes[person].is_given for person in self.proposal.participants)
-        return self.waits and not (has_input or self._history.has_result or is_closing(self._history))
+
 
     def _gather_ballots(self) -> Iterator[Ballot]:
         """Yield the ballot of each person who holds a veto, with their own vote applied.
@@ -193,7 +192,7 @@ class _Teller:
         """
         for person, own in self.votes.items():
             cast = self._record.ballots.get(person) or recall_ballot(person, self._submissions, self.proposal)
-            if cast is None and not own.is_given:
+            if cast is None and not (own.is_given or own.agreements):
                 continue
 
             cast = cast or Ballot(person=person)
@@ -265,7 +264,7 @@ class _Teller:
         The recount ends in "no_opinion" if nothing is left or most are against its winner, which must not win for lack
         of rivals.
         """
-        if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
+        if free.accepted or list_targets(free.ending.winner).isdisjoint(unrated):
             return free
 
         contest = self.hold_contest([free.listed.pool], unrated)
@@ -275,19 +274,35 @@ class _Teller:
             return contest
         return replace(contest, ending=Ending("no_opinion"))
 
-    def list_awaited(self, leader: Option | None, unrated: Mapping[Target, Sequence[str]]) -> list[UsefulRating]:
+    def is_blind_lead(self, contest: _Contest) -> bool:
+        """Return whether nobody knows anything about the winner, and the room still waits for its first answer."""
+        winner = contest.ending.winner
+        has_answer = any(own.is_given or own.has_responded for own in self.votes.values())
+        if winner is None or has_answer or not self.waits or self._history.has_result or is_closing(self._history):
+            return False
+
+        inputs = contest.whole
+        if winner.wording or self.proposal.tasks:
+            return len(list_silent(inputs)) == inputs.present
+        ratings = [inputs.opinions.get_rating(person, *part) for person in inputs.ballots for part in winner.parts]
+        return not any(map(is_known, ratings))
+
+    def list_delegating(self, contest: _Contest) -> set[str]:
+        """Return who leaves the remaining ratings to their twin: by saying so, or by agreeing to the winner."""
+        return {person for person, own in self.votes.items() if own.has_delegated or _agrees(own, contest)}
+
+    def list_awaited(self, leader: Option | None, unrated: Mapping[Target, Sequence[str]], delegating: Collection[str]) -> list[UsefulRating]:
         """Return the missing ratings of what would win, and of what was added after a person's vote.
 
-        A secret poll must not show what would win. Whoever skips a card leaves it to the others.
+        A secret poll must not show what would win. Those who are `delegating` are not awaited.
         """
-        leading = _list_targets(None if self.config.is_secret else leader)
-        skipped = self._submissions.skipped_by
+        leading = list_targets(None if self.config.is_secret else leader)
         issues = {issue.name: issue for issue in self.proposal.issues}
 
         awaited = []
         for (name, id), people in unrated.items():
             for person in people:
-                if person in skipped:
+                if person in delegating:
                     continue
                 is_late = name != MEDIATED and issues[name].takes_ideas and self.votes[person].has_missed((name, id))
                 if is_late or (name, id) in leading:
@@ -309,7 +324,8 @@ class _Teller:
         pending = tuple(confirmations.list_pending(context))
         guesses = self._list_decisive_guesses(contest)
         required = confirmations.list_questions()
-        questions = select_questions(whole, ending, required, [*awaited, *guesses], self._submissions)
+        delegating = self.list_delegating(contest)
+        questions = select_questions(whole, ending, required, [*awaited, *guesses], delegating, self._submissions)
         blind_questions = None
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
@@ -347,28 +363,35 @@ class _Teller:
     def _list_decisive_guesses(self, contest: _Contest) -> list[UsefulRating]:
         """Return the twins' guesses that could change the result, which people should therefore be asked about.
 
-        Whoever has scored whole options is not asked about their parts.
+        Whoever has agreed to the winner is not asked, nor about their parts whoever has scored whole options.
         """
         ending = contest.ending
         challenge = contest.challenge
         guesses: list[UsefulRating] = []
         if challenge:
             target = MEDIATED, challenge.option.id
-            guesses += (UsefulRating(person, target) for person in challenge.list_decisive_guesses())
+            unsure = (UsefulRating(person, target) for person in challenge.list_decisive_guesses())
+            guesses += (guess for guess in unsure if not _agrees(self.votes[guess.person], contest))
 
         if self.proposal.plan or contest.accepted or (ending.winner and ending.winner.wording):
             return guesses
         if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
-            scorers = {person for person, own in self.votes.items() if own.scores}
+            scorers = {person for person, own in self.votes.items() if own.scores or _agrees(own, contest)}
             useful = list_useful_ratings(contest.listed, ending.winner)
             askable = (guess for guess in useful if guess.person not in scorers)
             guesses += (guess for guess in askable if not self._is_confirmed(guess, contest))
         return guesses
 
     def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
-        """Return whether a person has seen a guess on their ballot and accepted it. Skipping a card is not that."""
-        has_accepted = guess.person in self._submissions.confirmed_by
+        """Return whether a person has seen a guess on their ballot and accepted it. Delegating is not that."""
+        has_accepted = self.votes[guess.person].has_accepted([guess.target])
         return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
+
+
+def _agrees(own: OwnVote, contest: _Contest) -> bool:
+    """Return whether a person has agreed to a contest's winner."""
+    winner = contest.ending.winner
+    return winner is not None and own.find_agreement(winner) is not None
 
 
 def _forget_draft(ballot: Ballot, proposal: RoomQuestion) -> Ballot:
@@ -386,32 +409,10 @@ def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
     return has_veto or bool(ballot.clashes) or any(whole.score < REFUSED_BELOW for whole in own.scores.values())
 
 
-def _list_targets(option: Option | None) -> set[Target]:
-    """Return what a person rates of an option: the mediator's proposal as a whole, or else each candidate."""
-    if option is None:
-        return set()
-    return {(MEDIATED, option.id)} if option.wording else set(option.parts)
 
 
-def _withhold_winner(result: Result) -> Result:
-    """Return the result without its winner and all that would reveal it.
 
-    Nothing leads until somebody has answered. The questions stay, since they bring those answers.
-    """
-    if result.winner is None:
-        return result
-    return result.replace(
-        outcome="no_opinion",
-        winner=None,
-        tally=result.tally.replace(tied=()),
-        provisional=False,
-        is_best_guess=False,
-        pending=[check for check in result.pending if check.kind == "unrated"],
-        members=(),
-        not_attending=(),
-        missed=(),
-        context=[check for check in result.context if check.status == "violated"],
-    )
+
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:

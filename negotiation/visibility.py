@@ -5,6 +5,8 @@ conversation, coarse totals and, in a public poll, the votes cast by hand. Every
 What the debate hides is left out of every round, together with the options that only it had proposed.
 """
 
+from parley.rooms.submissions import Agreed
+from negotiation.options.opinions import list_targets
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -121,7 +123,7 @@ class Visibility:
         For a vote, it must be their own, or they must see the votes cast by hand. For anything else, `is_signed`
         decides.
         """
-        if isinstance(submission, Vote):
+        if isinstance(submission, Vote | Agreed):
             return self.shows_votes or submission.person == self.reader.person
         return is_signed(submission)
 
@@ -403,20 +405,33 @@ class HandVotes:
         self._visibility = visibility
         self._asked = visibility.history.get_config(record).proposal
         submissions = visibility.history.get_submissions(record)
-        self.voters = tuple(filter(submissions.list_votes, self._asked.participants)) if visibility.shows_votes else ()
-        self._inputs = {person: OwnVote(person, submissions) for person in self.voters}
+
+        self._inputs: dict[str, OwnVote] = {}
+        for person in self._asked.participants if visibility.shows_votes else ():
+            own = OwnVote(person, submissions)
+            if own.agreements or submissions.list_votes(person):
+                self._inputs[person] = own
+        self._cast = {person: _collect_cast(own) for person, own in self._inputs.items()}
+        self.voters = tuple(self._inputs)
 
     def collect_scores(self, issue: Issue, candidate: Candidate) -> dict[str, float]:
         """Return the scores of one candidate, by person ID."""
-        scores = {person: _find_score(own.cast, issue, candidate) for person, own in self._inputs.items()}
+        scores = {person: _find_score(cast, issue, candidate) for person, cast in self._cast.items()}
         return {person: score for person, score in scores.items() if score is not None}
 
     def collect_whole_scores(self, option: Option) -> dict[str, float]:
         """Return the scores of a combination or of the mediator's proposal, by person ID."""
         if option.wording:
             target = MEDIATED, option.id
-            return {person: own.cast[target] for person, own in self._inputs.items() if target in own.cast}
-        return {person: own.scores[option.id].score for person, own in self._inputs.items() if option.id in own.scores}
+            return {person: cast[target] for person, cast in self._cast.items() if target in cast}
+
+        scores = {}
+        for person, own in self._inputs.items():
+            if len(option.parts) > 1 and own.find_agreement(option):
+                scores[person] = MAX_SCORE
+            elif option.id in own.scores:
+                scores[person] = own.scores[option.id].score
+        return scores
 
     def find_mean(self, option: Option) -> float | None:
         """Return an option's mean score if every participant scored it by hand."""
@@ -448,17 +463,27 @@ class HandVotes:
     def _collect_rows(self, issue: Issue) -> dict[tuple[str, str], dict[str, float]]:
         """Return the scores by a row's ID and label, and by person."""
         rows: defaultdict[tuple[str, str], dict[str, float]] = defaultdict(dict)
-        for person, own in self._inputs.items():
+        for person, cast in self._cast.items():
             on_ballot = issue.list_ballot_rows(person, self._asked.participants)
             for candidate in (listed for listed in issue.candidates if not listed.is_mediated):
                 shown = on_ballot.get(candidate.id)
-                score = _find_score(own.cast, issue, candidate)
+                score = _find_score(cast, issue, candidate)
                 cell = {} if score is None else {person: score}
                 if shown:
                     rows[shown.id, shown.label] |= cell
                 elif cell and not issue.declines(candidate):  # such as a task for somebody else
                     rows[candidate.id, issue.describe_choice(issue.choose(candidate))] |= cell
         return rows
+
+
+def _collect_cast(own: OwnVote) -> dict[tuple[str, str], float]:
+    """Return the scores of a person's vote, and a yes for each agreement to what is a single row of the grid."""
+    cast = dict(own.cast)
+    for option in own.agreements.values():
+        targets = list_targets(option)
+        if len(targets) == 1:
+            cast |= dict.fromkeys(targets, MAX_SCORE)
+    return cast
 
 
 def _find_score(cast: Mapping[tuple[str, str], float], issue: Issue, candidate: Candidate) -> float | None:

@@ -205,6 +205,11 @@ class Option(Value):
         """The issue name and the ID of each chosen candidate."""
         return frozenset((choice.issue, candidate.id) for choice in self.choices for candidate in choice.candidates)
 
+    def is_same_result(self, other: "Option") -> bool:
+        """Return whether both have the same choices and wording, and the same dates for their tasks."""
+        dates = {choice.issue: choice.dates for choice in other.choices}
+        return self.id == other.id and all(choice.dates == dates.get(choice.issue) for choice in self.choices)
+
 
 def derive_option_id(choices: Iterable[Choice]) -> str:
     """Hash choices into an option ID that is independent of the order of choices and candidates."""

@@ -28,6 +28,13 @@ def index_targets(ballot: Ballot) -> dict[Target, Rating]:
     return ratings
 
 
+def list_targets(option: Option | None) -> set[Target]:
+    """Return what a person rates of an option: the mediator's proposal as a whole, or else each candidate."""
+    if option is None:
+        return set()
+    return {(MEDIATED, option.id)} if option.wording else set(option.parts)
+
+
 def make_unknown_rating(option: str) -> Rating:
     """Return the rating of somebody about whom nothing is known."""
     return Rating(option=option, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
@@ -57,11 +64,14 @@ class Opinions:
         self._ratings = {person: index_targets(ballot) for person, ballot in ballots.items()}
         self._vetoes: defaultdict[Target, dict[str, Veto]] = defaultdict(dict)
         self._refusers: defaultdict[Target, set[str]] = defaultdict(set)
+        self._agreeing: defaultdict[Target, set[str]] = defaultdict(set)
         for person in self.people:
+            for target in ballots[person].agreed_parts:
+                self._agreeing[target].add(person)
             for target, rating in self._ratings[person].items():
                 if rating.veto:
                     self._vetoes[target][person] = rating.veto
-                if rating.refuses and not rating.predicted:
+                if rating.refuses and not rating.predicted and person not in self._agreeing[target]:
                     self._refusers[target].add(person)
 
     @cached_property
@@ -78,6 +88,10 @@ class Opinions:
     def refuses(self, person: str, issue: str, candidate: str) -> bool:
         """Return whether the person says no to a candidate. One that they have not rated is not refused."""
         return person in self._refusers[issue, candidate]
+
+    def get_agreeing(self, issue: str, candidate: str) -> set[str]:
+        """Return who has agreed to a result with this candidate. They count as voters on it, but not on its rivals."""
+        return self._agreeing[issue, candidate]
 
     def find_rating(self, person: str, issue: str, candidate: str) -> Rating | None:
         """Return the person's rating for an issue name and candidate ID, or None."""
@@ -160,7 +174,7 @@ def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> I
     if issue.subject_kind == "task" or issue.declines(candidate):
         return None
 
-    voters = _list_voters(issue, opinions)
+    voters = _list_voters(issue, candidate, opinions)
     refusals = sum(opinions.refuses(person, issue.name, candidate.id) for person in voters)
     if 2 * refusals > len(voters) or _loses_to_none(issue, candidate, voters, opinions):
         return "refused"
@@ -218,19 +232,19 @@ def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBa
         return None
 
     for issue, candidate in opinions.proposal.list_parts(option):
-        voters = _list_voters(issue, opinions)
+        voters = _list_voters(issue, candidate, opinions)
         refusals = sum(person in refusers or opinions.refuses(person, issue.name, candidate.id) for person in voters)
         if 2 * refusals > len(voters) and not issue.declines(candidate):
             return "refused"
     return None
 
 
-def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:
+def _list_voters(issue: Issue, candidate: Candidate, opinions: Opinions) -> list[str]:
     """Return the voters of whom a majority can refuse a candidate of this issue.
 
     For times, optional people are left out unless all are optional, so that they do not keep the others from meeting.
     """
-    voters = opinions.voters
+    voters = sorted({*opinions.voters, *opinions.get_agreeing(issue.name, candidate.id)})
     optional = set(opinions.proposal.optional)
     if optional and issue.offers_times and not optional.issuperset(opinions.proposal.participants):
         return [person for person in voters if person not in optional]

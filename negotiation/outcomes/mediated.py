@@ -21,7 +21,7 @@ from parley.issues import Issue
 from parley.issues.base import ListIssue
 from parley.issues.choice import SubsetIssue
 from parley.issues.time import TimeIssue
-from parley.options import NO_OPINION, Candidate, Choice, Option
+from parley.options import MEDIATED, NO_OPINION, Candidate, Choice, Option
 from parley.rooms.ballots import Rating
 from parley.rooms.context_checks import keeps_context
 from parley.rooms.question import RoomQuestion
@@ -141,7 +141,8 @@ class Challenge:
             return "It is not possible for everybody."
 
         scores = self._collect_scores(self.option) | dict(supposed or {})
-        voters = {*self.inputs.opinions.voters, *(supposed or ())}
+        opinions = self.inputs.opinions
+        voters = {*opinions.voters, *opinions.get_agreeing(MEDIATED, self.option.id), *(supposed or ())}
         if 2 * sum(score >= APPROVAL_THRESHOLD for score in scores.values()) <= len(voters):
             return "Too few members support it."
 
@@ -165,8 +166,9 @@ class Challenge:
         """
         scores = self._collect_scores(leader)
         if any(len(choice.candidates) > 1 for choice in leader.choices):
-            for person in scores.keys() - {ballot.person for ballot in self.inputs.counted if ballot.own}:
-                scores[person] = fmean(self.inputs.opinions.get_score(person, *part) for part in leader.parts)
+            for person, rating in self.inputs.collect_ratings(leader).items():
+                if not rating.is_own and self.inputs.ballots[person].scored_by != "person":
+                    scores[person] = fmean(self.inputs.opinions.get_score(person, *part) for part in leader.parts)
         return scores
 
     def _collect_scores(self, option: Option) -> dict[str, float]:

@@ -4,6 +4,7 @@ The expected regret of a choice is the expected value of perfect information abo
 theory", 1966). It is estimated by drawing plausible scores, and putting what was chosen against each rival.
 """
 
+from parley.rooms.submissions import MAX_SCORE
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
@@ -113,6 +114,9 @@ class _Contest:
             yield UsefulRating(raters[row][column], target, float(values[row, column]))
 
     def _get_rating(self, person: str, candidate: Candidate) -> Rating:
+        """Return a person's rating on a candidate, which is no guess if they have agreed to it."""
+        if person in self.inputs.opinions.get_agreeing(self.issue.name, candidate.id):
+            return Rating(option=candidate.id, score=MAX_SCORE, confidence=1)
         return self.inputs.opinions.get_rating(person, self.issue.name, candidate.id)
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:

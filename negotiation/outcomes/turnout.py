@@ -1,5 +1,6 @@
-"""Who has answered a room, in person or through a twin that knows enough, and how many it expects."""
+"""Who has answered a room, how many it expects, and what too few have rated."""
 
+from negotiation.outcomes.responses import judge_response
 from collections.abc import Collection, Mapping
 
 from negotiation.options.opinions import Target
@@ -33,8 +34,8 @@ def count_turnout(
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
-    heard = _list_answered(history, record, result, votes) | _list_voted(history, record, result, votes)
-    answered = len(heard & present)
+    responses = [judge_response(votes[person], result, is_secret=config.is_secret) for person in present]
+    answered = sum(response != "none" for response in responses)
     if config.expected is None or any(reopening.stays_open for reopening in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
 
@@ -43,96 +44,32 @@ def count_turnout(
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
 
-def has_answered_in_person(history: RoomHistory, person: str) -> bool:
-    """Return whether a person has voted, or left the ratings to their twin."""
-    submissions = history.get_submissions()
-    return person in submissions.accepted_by or OwnVote(person, submissions).has_voted
+def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:
+    """Return who has an answer that holds for a round's result. Never publish it."""
+    submissions = history.get_submissions(record)
+    answered = set()
+    for person in history.get_config(record).proposal.participants:
+        if judge_response(OwnVote(person, submissions), result, is_secret=history.is_secret) != "none":
+            answered.add(person)
+    return answered
 
 
 def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
-    """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
-    votes = _read_votes(history, history.current)
-    voted = _list_voted(history, history.current, result, votes)
-    answered = _list_answered(history, history.current, result, votes)
-    return not (voted - answered).isdisjoint(members)
-
-
-def _read_votes(history: RoomHistory, record: CountState) -> dict[str, OwnVote]:
-    """Return each participant's own vote as of a round, by person."""
-    submissions = history.get_submissions(record)
-    return {person: OwnVote(person, submissions) for person in history.get_config(record).proposal.participants}
-
-
-def _list_voted(history: RoomHistory, record: CountState, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
-    """Return who has answered the current options in person, with a vote or by accepting their twin's ballot."""
-    accepted = history.get_submissions(record).accepted_by
-    voted = {person for person, own in votes.items() if (own.has_voted or person in accepted) and not own.is_outdated}
-    return voted - set(result.awaited)
-
-
-def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:
-    """Return who has answered a round: by a current, undoubted vote, or through a twin that knows enough.
-
-    Never publish it.
-    """
-    return _list_answered(history, record, result, _read_votes(history, record))
-
-
-def _list_answered(history: RoomHistory, record: CountState, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
-    """Return who needs no waiting for: their vote is current and undoubted, or their twin's ballot suffices."""
-    config = history.get_config(record)
-    submissions = history.get_submissions(record)
-    in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
-    possible = _list_possible_options(record, result)
-    with_card = {question.person for question in result.interim_questions if question.kind == "rating"}
-
-    answered: set[str] = set()
-    for person in config.proposal.participants:
-        own = votes[person]
-        if own.is_outdated:
-            continue
-        if own.has_voted:
-            has_answered = not any(own.favours((part.issue, part.candidate)) for part in in_doubt.get(person, ()))
-        else:
-            knows_enough = person not in with_card and _knows_enough(record, person, possible, config.proposal)
-            has_answered = person not in in_doubt and (knows_enough or person in submissions.accepted_by)
-        if has_answered:
-            answered.add(person)
-    return answered.difference(result.awaited)
-
-
-def _list_possible_options(record: CountState, result: Result) -> set[str]:
-    """Return the IDs of the options that are not vetoed or past. If there are none, all matter for the way out."""
-    choices = [option for option in record.options if option.is_choice]
-    listed = {option.id for option in choices if not option.wording or option == result.winner}
-
-    past = {(part.issue, part.id) for part in result.ineligible if part.reason == "past"}
-    vetoed = {option.id for option in record.options if option.parts & past}
-    for ballot in record.counted.values():
-        vetoed.update(rating.option for rating in ballot.ratings if rating.veto)
-    return (listed - vetoed) or listed or {option.id for option in record.options}
-
-
-def _knows_enough(record: CountState, person: str, options: Collection[str], asked: RoomQuestion) -> bool:
-    """Return whether a twin's ballot can stand for its person: it has no gaps, and an opinion on each of the options.
-
-    An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess.
-    """
-    cast = record.ballots.get(person)
-    ballot = record.counted.get(person)
-    if cast is None or ballot is None or cast.gaps:
-        return False
-
-    ratings = [rating for rating in ballot.ratings if rating.option in options]
-    if asked.is_secret and any(rating.basis != "stated" for rating in ratings):
-        return False
-    return all(rating.is_opinion for rating in ratings)
+    """Return whether one of `members` has yet to say if something that they voted for is possible for them."""
+    submissions = history.get_submissions(history.current)
+    for question in result.interim_questions:
+        if question.is_binding and question.person in members:
+            own = OwnVote(question.person, submissions)
+            if any(own.favours((part.issue, part.candidate)) for part in question.parts):
+                return True
+    return False
 
 
 def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
     """Return the unvetoed candidates and proposal that most who answered have not rated, each with those people.
 
-    A twin has answered if it knows all that the organiser listed. A task is rated only by whoever would do it.
+    Here, a twin that knows all that the organiser listed counts too, and an agreement only for its own option.
+    A task is rated only by whoever would do it.
     """
     raters: dict[Target, set[str]] = {}
     for issue in inputs.proposal.shared_issues:
@@ -150,8 +87,14 @@ def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Targe
     listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
     knowing = set[str]().union(*raters.values()).intersection(*listed)
     answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
-    missing = {target: sorted(answered - people) for target, people in raters.items()}
-    return {target: people for target, people in missing.items() if 2 * len(people) > len(answered)}
+
+    unrated = {}
+    for target, people in raters.items():
+        agreeing = inputs.opinions.get_agreeing(*target)
+        missing = answered - people - agreeing
+        if 2 * len(missing) > len(answered | agreeing):
+            unrated[target] = sorted(missing)
+    return unrated
 
 
 def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: Mapping[str, OwnVote]) -> list[str]:

@@ -4,6 +4,7 @@ An answer counts only for the very option that it was given for. A veto also hol
 label, or at an overlapping time.
 """
 
+from parley.rooms.submissions import Agreed, BallotAccepted
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass
@@ -189,16 +190,20 @@ class ConsentLog:
     Attributes:
         options: Everything that was ever put to the vote, by ID.
         ballots: By person, each ballot of their twin with the version that it is about, oldest first.
+        agreed: By the journal ID of an agreement, its option with the dates that its tasks had then.
     """
 
     def __init__(self) -> None:
         self.options: dict[str, Option] = {}
         self.ballots: defaultdict[str, list[tuple[int, Ballot]]] = defaultdict(list)
+        self.agreed: dict[str, Option] = {}
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
         self._findings: defaultdict[str, _Findings] = defaultdict(_Findings)  # by person
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
-        self._offered: frozenset[Target] = frozenset()
+        self._rated: set[Target] = set()
+        self._offered: frozenset[Target] = frozenset()  # as of the latest result
+        self._winners: dict[str, tuple[int, Option]] = {}  # by ID, as each last led, with the version of the issues
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
         self._doubts: defaultdict[str, list[dict[Target, tuple[str, ...]]]] = defaultdict(list)  # like `ballots`
@@ -219,10 +224,13 @@ class ConsentLog:
                 if self._findings[ballot.person].ballot:
                     del self._findings[ballot.person]
                 self._findings[ballot.person].ballot = ballot
-                self._offered = self._offered.union(index_targets(ballot))
+                self._rated.update(index_targets(ballot))
             case TwinAbsent(absence=absence) if self._findings[absence.person].ballot is None:
                 self._findings[absence.person].ballot = Ballot(person=absence.person)
             case ResultReached(result=result):
+                self._offered = frozenset(self._rated)
+                if result.winner:
+                    self._winners[result.winner.id] = self._counted_version, result.winner
                 for question in result.questions:
                     findings = self._findings[question.person]
                     basis = _Basis(self._counted_version, findings, stored.recorded_at, is_question=True)
@@ -244,10 +252,26 @@ class ConsentLog:
             self._revisions[before, after] = IssueDiff(self._issues[before], self._issues[after])
         return self._revisions[before, after]
 
-    def was_shown(self, id: str, target: Target) -> bool:
-        """Return whether something was on the ballot when the vote or answer with this journal ID was given."""
-        version = self.get_version(id)
-        return target in self._shown[id] or target in self.compare(version, version).after
+    def was_shown(self, id: str, target: Target, version: int) -> bool:
+        """Return whether something was on the ballot when the vote or answer with this journal ID was given.
+
+        A ballot shows a task whoever may get it, and every day of an open time.
+
+        Args:
+            version: The version of the issues that `target` is from.
+        """
+        then = self.get_version(id)
+        diff = self.compare(then, version)
+        if target in diff.added:
+            return False
+        if target in diff.before or target in self._shown[id]:
+            return True
+
+        name, _ = target
+        for issue in self._issues[then]:
+            if issue.name == name:
+                return issue.subject_kind == "task" or (issue.subject_kind == "time" and not issue.candidates)
+        return False
 
     def list_doubts(self, id: str, person: str, target: Target) -> set[str]:
         """Return the limits that `target` may break, by the twin's ballots at or since the vote with this ID."""
@@ -320,7 +344,12 @@ class ConsentLog:
                 self._bases[id] = _Basis(version, _Findings(), at)
             case Vote(version=int(version), is_delayed=True):
                 self._bases[id] = _Basis(version, _Findings(), at)
-            case Vote(person=person) | CandidateAnswer(person=person):
+                self._shown[id] = frozenset()
+            case Agreed(option=option) if option in self._winners:
+                version, winner = self._winners[option]
+                self._bases[id] = _Basis(version, _Findings(), at)
+                self.agreed[id] = winner
+            case Vote(person=person) | CandidateAnswer(person=person) | BallotAccepted(person=person):
                 self._bases[id] = _Basis(len(self._issues) - 1, self._findings[person], at)
             case ProfileChanged(person=person) | Joined(person=person):
                 self._findings.pop(person, None)

@@ -4,6 +4,8 @@ Their "no" to a time means "I cannot come", and to a task of their own "I will n
 "no" to what may break one of their limits. Anything else can still win, unless most people refuse it.
 """
 
+from parley.rooms.submissions import MAX_SCORE
+from negotiation.options.opinions import list_targets
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -30,6 +32,9 @@ EXTRA_TASK_COST = 0.6
 
 def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: RoomQuestion, *, is_removed: bool = False) -> Ballot:
     """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
+    if own.agreements:
+        agreed = {target for option in own.agreements.values() for target in list_targets(option)}
+        ballot = ballot.replace(agreed_parts=sorted(agreed))
     if not (own.is_given or is_removed or proposal.mediated):
         return ballot
 
@@ -62,7 +67,7 @@ def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequenc
         person=person,
         ratings=tuple(ratings),
         predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
-        own=own.is_given,
+        own=own.is_given or bool(own.agreements),
     )
 
 
@@ -317,7 +322,10 @@ class _Combiner:
         own = self.own.scores.get(option.id)
         if own and own.score < REFUSED_BELOW and rating.status == "unknown":
             return rating.replace(score=0, unknown_limits=(), veto=_build_veto(own.evidence_id))
-        return rating
+
+        # An agreement scores only the whole. Scores of its parts would also raise the rivals that share them.
+        agreement = self.own.find_agreement(option)
+        return _apply_score(rating, MAX_SCORE, agreement) if agreement else rating
 
     @cached_property
     def _has_tasks(self) -> bool:

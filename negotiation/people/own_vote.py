@@ -4,6 +4,9 @@ An answer lapses when its option is removed. A veto stays with that time or labe
 the person's limits answers the question whether it is possible for them, and so is a veto.
 """
 
+from parley.schedule import Period
+from parley.rooms.submissions import Agreed, BallotAccepted
+from negotiation.options.opinions import list_targets
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
@@ -54,10 +57,13 @@ class OwnVote:
         unseen_times: The times that were added after their vote, and that they have yet to answer.
         removed_vetoes: What they have vetoed and the organiser has removed, each with the journal ID of the veto.
         is_given: The person has voted or answered about a candidate or an option.
+        agreements: The options that they have agreed to since their last vote, by the agreement's journal ID.
+        has_delegated: They leave it to their twin, whatever leads.
+        has_responded: They have voted, agreed or accepted their ballot, even if that no longer holds.
     """
 
     def __init__(self, person: str, submissions: Submissions) -> None:
-        self._person = person
+        self.person = person
         self._log = submissions.log
         self._version = submissions.version
         self._consents: dict[Target, Consent] = {}
@@ -70,6 +76,12 @@ class OwnVote:
         self.scores: dict[str, OwnScore] = {}
         self.unseen_times: set[Target] = set()
         self.removed_vetoes: dict[Hashable, tuple[Listing, str]] = {}
+
+        self.agreements: dict[str, Option] = {}
+        self.has_delegated = False
+        self.has_responded = False
+        self._acceptance: str | None = None
+        self._read_responses(submissions)
 
         standing = self._read(submissions)
         self.is_given = bool(standing or self.scores)
@@ -133,7 +145,18 @@ class OwnVote:
     def has_missed(self, target: Target) -> bool:
         """Return whether the person has voted, but only before this came onto the ballot."""
         ratings = [*self.scores.values(), *(own for own in self.marks.values() if own.mark.is_rating)]
-        return bool(ratings) and not any(self._log.was_shown(own.evidence_id, target) for own in ratings)
+        if not ratings or (target in self.marks and self.marks[target].origin is None):
+            return False
+        return not any(self._log.was_shown(own.evidence_id, target, self._version) for own in ratings)
+
+    def has_accepted(self, targets: Iterable[Target]) -> bool:
+        """Return whether the person has said "Looks right" to a ballot that showed all of these."""
+        id = self._acceptance
+        return id is not None and all(self._log.was_shown(id, target, self._version) for target in targets)
+
+    def find_agreement(self, option: Option) -> str | None:
+        """Return the journal ID of the person's agreement to this very result, or None."""
+        return next((id for id, agreed in self.agreements.items() if agreed.is_same_result(option)), None)
 
     def list_proposals(self) -> list[tuple[Option, OwnMark]]:
         """Return each proposal of the mediator that the person marked, with a standing "cannot" or the last mark."""
@@ -153,13 +176,42 @@ class OwnVote:
         """The candidates of the current version of the issues."""
         return self._log.compare(self._version, self._version).after
 
+    def _read_responses(self, submissions: Submissions) -> None:
+        """Replay what the person has agreed to, accepted, or left to their twin."""
+        for id, submission in submissions.get_own(self.person).items():
+            self.has_responded |= isinstance(submission, Vote | Agreed | BallotAccepted)
+            match submission:
+                case Agreed() if id in self._log.agreed:
+                    option = self._log.agreed[id]
+                    if option.parts.isdisjoint(self._compare_since(id).removed):
+                        self.agreements[id] = option
+                case Vote(card=str(), marks=marks):
+                    self._end_agreements({mark.target for mark in marks if not mark.is_in_favour})
+                case Vote():
+                    self.agreements = {}
+                case BallotAccepted(question="", is_delegated=False):
+                    self._acceptance = id
+                case BallotAccepted():
+                    self.has_delegated = True
+                case Left() | Removed():
+                    self.agreements = {}
+                    self._acceptance = None
+                    self.has_delegated = False
+                    self.has_responded = False
+
+    def _end_agreements(self, disliked: set[Target]) -> None:
+        """End the agreements to options that have any of these parts."""
+        for id, option in list(self.agreements.items()):
+            if disliked & list_targets(option):
+                del self.agreements[id]
+
     def _read(self, submissions: Submissions) -> list[OwnMark]:
         """Replay the person's votes and answers, and return the marks that nothing has replaced, oldest first.
 
         This also sets `scores`, `unseen_times` and `removed_vetoes`.
         """
         standing: list[OwnMark] = []
-        for id, submission in submissions.get_own(self._person).items():
+        for id, submission in submissions.get_own(self.person).items():
             if (standing or self.removed_vetoes) and isinstance(submission, Vote | CandidateAnswer):
                 accepted = self._identify_accepted(id, submission)
                 standing = [own for own in standing if own.origin not in accepted]
@@ -247,7 +299,7 @@ class OwnVote:
             listing = listings.get(target)
             if listing and (not listing.can_be_vetoed or listing.candidate.is_only_a_time(listing.issue.subject_kind)):
                 continue  # A no to a time only means that they cannot come.
-            if self._log.list_doubts(id, self._person, target) - self._confirmed.get(target, set()):
+            if self._log.list_doubts(id, self.person, target) - self._confirmed.get(target, set()):
                 issue, candidate = target
                 yield Mark(issue=issue, candidate=candidate, says="impossible")
 
@@ -274,7 +326,7 @@ class OwnVote:
 
     def _is_veto(self, mark: Mark, listing: Listing) -> bool:
         """Return whether it says "impossible", or no to a time or to a task of the person's own."""
-        is_own_task = listing.issue.subject_kind == "task" and listing.issue.commits(self._person, listing.candidate)
+        is_own_task = listing.issue.subject_kind == "task" and listing.issue.commits(self.person, listing.candidate)
         return mark.says == "impossible" or (mark.score < REFUSED_BELOW and (listing.is_time or is_own_task))
 
     def _add_scores(self, id: str, vote: Vote) -> None:
@@ -317,6 +369,9 @@ class OwnVote:
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own
+
+
+
 
 
 def _index_confirmed(submissions: Iterable[Submission]) -> dict[Target, set[str]]:

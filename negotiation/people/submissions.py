@@ -67,36 +67,6 @@ class Submissions(Mapping[str, Submission]):
         """Return whether a person has sent a position, even if they have withdrawn it."""
         return any(submission.kind == "position" for submission in self.get_own(person).values())
 
-    @cached_property
-    def accepted_by(self) -> set[str]:
-        """The IDs of those who have left the ratings to their twin, also by skipping a card."""
-        return {acceptance.person for acceptance in self._list_acceptances()}
-
-    @cached_property
-    def confirmed_by(self) -> set[str]:
-        """The IDs of those who accepted their twin's ratings on the ballot, where they saw them."""
-        return {acceptance.person for acceptance in self._list_acceptances() if not acceptance.question}
-
-    @cached_property
-    def skipped_by(self) -> set[str]:
-        """The IDs of those who left the ratings to their twin by skipping a card. They get no further one."""
-        return {acceptance.person for acceptance in self._list_acceptances() if acceptance.question}
-
-    def _list_acceptances(self) -> list[BallotAccepted]:
-        """Return people's acceptances of their twins' ballots that still stand.
-
-        An acceptance ends when the options are changed, or its person loses their seat.
-        """
-        standing: list[BallotAccepted] = []
-        for submission in self._by_id.values():
-            if isinstance(submission, BallotAccepted):
-                standing.append(submission)
-            elif isinstance(submission, IssuesReviewed) and submission.issues:
-                standing = []
-            elif isinstance(submission, Left | Removed):
-                standing = [acceptance for acceptance in standing if acceptance.person != submission.person]
-        return standing
-
     @property
     def answered_questions(self) -> set[str]:
         """The IDs of the questions that have been answered. Leaving a room takes one's answers back."""

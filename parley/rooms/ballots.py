@@ -275,6 +275,7 @@ class Ballot(Value):
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
+        agreed_parts: Set by the room: the issue names and candidate IDs of what the person has agreed to.
         limits_digest: Tells the twin later whether it has learned of a limit that this ballot lacks.
     """
 
@@ -299,6 +300,7 @@ class Ballot(Value):
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
+    agreed_parts: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda parts: not parts)
     limits_digest: str | None = None
 
     @property
@@ -321,7 +323,7 @@ class CountedBallot(Value):
 
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
-        own: It includes the person's own vote or answer.
+        own: It includes the person's own vote, agreement or answer.
     """
 
     person: PersonId

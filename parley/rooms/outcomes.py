@@ -21,9 +21,16 @@ Outcome = Literal[
 Awaited = Literal["llm", "text"]
 """`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
 
+PersonResponse = Literal["none", "agreed", "voted", "accepted", "delegated"]
+"""A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
+it to their twin."""
+
+FirstStep = Literal["agree", "ballot"]
+"""What a participant is shown first: what leads, with Agree and Object, or their ballot."""
+
 
 class Turnout(Value):
-    """How many people have `answered`, in person or through a twin that knows enough. Every reader sees all of it.
+    """How many people have `answered` in person. Every reader sees all of it.
 
     `expected` is the number at which the room closes, without those who have left. None: no number closes it.
     """

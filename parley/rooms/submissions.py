@@ -63,6 +63,18 @@ class Vote(Value):
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 
+class Agreed(Value):
+    """A person's own yes to what leads. It leaves the other options to their twin, and lifts no veto or doubt.
+
+    Attributes:
+        option: The ID of the leading option that they saw.
+    """
+
+    kind: Literal["agree"] = "agree"
+    person: str
+    option: str
+
+
 class RoomAnswer(Value):
     """A person's answer to the question with the ID `question`. It replaces their earlier answer to it."""
 
@@ -83,14 +95,16 @@ class BallotAccepted(RoomAnswer):
     """The person leaves the ratings to their twin.
 
     It counts as their answer, but is no vote: the ballot stays sealed, with all its vetoes and doubts.
-    It ends when the organiser changes the options.
+    "Looks right" holds for the options that the ballot showed, and "Leave it to my twin" for whatever leads.
 
     Attributes:
-        question: The ID of the card that they skipped, if any. They then get no further card in this room.
+        question: The ID of the card that they skipped, if any. That too leaves it to their twin.
+        is_delegated: They said "Leave it to my twin", and so get no further card in this room.
     """
 
     about: Literal["ballot"] = "ballot"
     question: str = ""
+    is_delegated: bool = False
 
 
 class NoteCorrected(Value):
@@ -228,7 +242,7 @@ class Reopened(Value):
     Attributes:
         person: Who reopened it, if that is known. Readers are not told, because it may reveal a limit.
         closes_at: The new deadline, if the organiser chose one.
-        stays_open: Only the organiser or the deadline closes it. Otherwise the next result does.
+        stays_open: Only the organiser or the deadline closes it. Otherwise the same result does, or people's answers.
     """
 
     kind: Literal["reopen"] = "reopen"
@@ -245,6 +259,7 @@ class RoomCancelled(_AboutRoom):
 
 type Submission = Annotated[
     Vote
+    | Agreed
     | Annotated[CandidateAnswer | BallotAccepted, Field(discriminator="about")]
     | Message
     | Withdrawal

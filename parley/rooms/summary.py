@@ -65,7 +65,7 @@ class Standing(Value):
         options: The labels of those that the organiser listed.
         winner: The label of the decision, or of the leading option if the organiser listed it.
         decision: The record's headline for the latest closing.
-        voters: Who has rated an option in person, or accepted their twin's ballot. Never published.
+        voters: Who has an answer that holds for what leads. Never published.
         questions: The IDs of the result's unanswered questions.
         unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
         unsent: By person, the stream version of a position that they may still send. Never published.
