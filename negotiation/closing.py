@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Collection
 
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, book_result
-from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
+from negotiation.lifecycle import find_close_reason, list_lasting_questions
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
 from negotiation.state import CountState, RoomHistory
@@ -119,17 +119,9 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
 
 
 async def unseat_erased(journal: RoomJournal) -> None:
-    """Record that erased people have left the room.
-
-    A closed room keeps their pseudonym, unless its result waits only for them: then it is reopened first.
-    """
+    """Record that erased people have left an open room. A closed room keeps their pseudonym."""
     history = journal.history
-    erased = list(filter(is_pseudonym, history.get_config().veto_holders))
-    now = journal.clock.now()
-    if history.status == "closed" and any(waits_only_for(history, person, now) for person in erased):
-        await journal.write(Submitted(submission=Reopened()))
-
-    for person in erased:
+    for person in filter(is_pseudonym, history.get_config().veto_holders):
         if history.status == "open":
             await journal.write(Submitted(submission=Left(person=person)))
 

@@ -11,7 +11,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from negotiation.context.supersession import list_effects
-from negotiation.lifecycle import admit_submission
+from negotiation.lifecycle import admit_with_reopening, admit_submission
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import find_working_hours
 from negotiation.state import CountState, RoomHistory, apply_event
@@ -248,10 +248,8 @@ def build_submission_events(
     Raises:
         RequestError: The room does not accept the submission in its present state (409).
     """
-    if reopen and history.status == "closed" and not isinstance(submission, Reopened):
-        admitted = [Reopened(person=submission.person), submission]
-    else:
-        admitted = admit_submission(history, submission, clock.now())
+    admit = admit_with_reopening if reopen else admit_submission
+    admitted = admit(history, submission, clock.now())
 
     reopens = any(isinstance(step, Reopened) for step in admitted)
     events = _release_bookings(history, submission, reopens=reopens)

@@ -81,10 +81,10 @@ def _has_all_answers(history: RoomHistory, result: Result, members: Collection[s
 def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Question]:
     """Return the questions that stay open when a result closes its room. An answer to one reopens the room.
 
-    Where people had their chance to answer, those are only the questions on which the outcome rests.
+    All are about limits. Where people had their chance to answer, they are only those on which the outcome rests.
     """
     if closed_by == "twins":
-        return list(result.questions)
+        return [question for question in result.questions if question.is_about_limit]
     binding = [question for question in result.questions if question.is_binding]
     if not result.winner:
         return binding
@@ -110,8 +110,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         _check_acceptable(history, submission.accept)
     if isinstance(submission, PassRequested):
         _check_pass(history, submission)
-    if isinstance(submission, NoteCorrected) or (isinstance(submission, Message) and submission.kind == "position"):
-        return _admit_position(history, submission, now)
+    if submission.kind in ("note", "position") and not takes_position(history, now):
+        raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
 
     match history.status:
         case "draft":
@@ -126,17 +126,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
 
 
-def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now: datetime) -> list[Submission]:
-    """Return what to append for a position or note: itself, after a reopening if the room is closed.
 
-    Raises:
-        RequestError: The room takes none from this person now (409).
-    """
-    if not takes_position(history, position.person, now):
-        raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
-    if history.status == "closed":
-        return [Reopened(person=position.person), position]
-    return [position]
 
 
 def _check_guests(history: RoomHistory) -> None:
@@ -227,69 +217,75 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
     """Return what a closed room appends: the submission, the submission after a reopening, or nothing.
 
-    Raises:
-        RequestError: The submission needs an open room, and does not reopen this one (409).
-    """
-    config = history.get_config()
-    result = history.current.result
-    assert result is not None
+    Only an answer about a limit reopens it without being asked to. When the organiser accepts a plan or the best
+    attended time, it is counted once more and closes at once.
 
+    Raises:
+        RequestError: The submission needs an open room (409).
+    """
     reopened = [Reopened(person=submission.person), submission]
     match submission:
         case Vote() | RoomAnswer() if has_begun(history, now):
             raise RequestError("What this room decided has begun, or is over.", 409, "Open a new room.")
         case RoomAnswer() if _is_repeated(history, submission):
             return []
-        case Left(person=person) | Removed(person=person) if waits_only_for(history, person, now):
+        case RoomAnswer() if _is_about_limit(history, submission):
             return reopened
-        case Vote(card=str()) if history.closed_by == "twins":  # even if a quicker answer has settled the result
-            return reopened
-        case Vote(person=person) if _is_vote_wanted(history, person):
-            return reopened
-        case RoomAnswer() if _is_answer_wanted(history, submission):
-            return reopened
-        case IssuesReviewed(issues=issues) if issues and issues != config.proposal.issues:
-            return [Reopened(stays_open=config.wait_for_people), submission]
-        case IssuesReviewed():
-            awaits_review = any(pending.kind in ("unused", "context") for pending in result.pending)
-            return reopened if awaits_review and not has_begun(history, now) else []
         case CloseRequested(accept=accept):
-            accepts_time = accept is not None and not result.winner
+            accepts_time = accept is not None and not history.has_result
             return reopened if accepts_time or history.awaits_acceptance(history.current) else []
+        case IssuesReviewed() if not _needs_recount(history, submission, now):
+            return []
+        case IssuesReviewed():
+            raise RequestError("The room is closed.", 409, "Send `reopen` with your change to have it counted again.")
         case Vote() | Agreed() | RoomAnswer() | DeadlineChanged():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
         case _:
             return [submission]
 
 
-def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
-    """Return whether a person's vote reopens a closed room by itself.
+def admit_with_reopening(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+    """Like `admit_submission`, for a person who asks to reopen the room if it is closed. The caller checks they may.
 
-    It does if the room has a question for them. If the twins were left to decide and could not, everybody's first vote
-    does, so that the quickest voter does not decide alone.
+    After a change of its options, a room that waits for people stays open for their votes.
     """
-    if history.list_open_questions(person):
+    if history.status != "closed" or isinstance(submission, Reopened):
+        return admit_submission(history, submission, now)
+    if not isinstance(submission, IssuesReviewed):
+        return [Reopened(person=submission.person), submission]
+
+    stays_open = bool(submission.issues) and history.get_config().wait_for_people
+    return [Reopened(stays_open=stays_open), submission] if _needs_recount(history, submission, now) else []
+
+
+def _needs_recount(history: RoomHistory, review: IssuesReviewed, now: datetime) -> bool:
+    """Return whether a review changes a closed room's issues, or confirms what keeps its result provisional."""
+    if review.issues and review.issues != history.get_config().proposal.issues:
         return True
-    if history.closed_by != "twins":
+
+    result = history.current.result
+    assert result is not None
+    return any(pending.kind in ("unused", "context") for pending in result.pending) and not has_begun(history, now)
+
+
+
+
+
+def takes_position(history: RoomHistory, now: datetime) -> bool:
+    """Return whether participants may send a position or correct their note."""
+    return history.status == "open" and not _has_voting_ended(history, now)
+
+
+def _is_about_limit(history: RoomHistory, answer: RoomAnswer) -> bool:
+    """Return whether an answer says what is possible for its person: to an open question, or as a correction.
+
+    Where the twins closed the room, a quicker answer of somebody else must not shut theirs out.
+    """
+    question = history.find_question(answer.question)
+    if question is None or not question.is_about_limit:
         return False
-    if not history.has_result:
-        return True
-
-    first = history.closings[0].result
-    assert first is not None
-    was_unsettled = first.is_best_guess or first.outcome != "decided"
-    return was_unsettled and not history.get_submissions().list_votes(person)
-
-
-def takes_position(history: RoomHistory, person: str, now: datetime) -> bool:
-    """Return whether a participant may send a position. Their first one reopens a room that the twins closed alone."""
-    if history.status != "closed":
-        return history.status == "open" and not _has_voting_ended(history, now)
-
-    submissions = history.get_submissions()
-    twins_answered = history.closed_by == "answered" and not submissions.select(Vote)
-    was_left_to_twins = history.closed_by == "twins" or twins_answered
-    return was_left_to_twins and not submissions.has_sent_position(person) and not has_begun(history, now)
+    is_correction = answer.question in history.get_submissions().answered_questions
+    return is_correction or history.closed_by == "twins" or question in history.list_open_questions()
 
 
 def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
@@ -300,18 +296,7 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
     return False
 
 
-def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
-    """Return whether an answer reopens a closed room by itself.
 
-    It does if the room has no result, the question is still open, or it is a first answer where the twins decided
-    alone. A person may also correct what they said about a limit or a promise, but not about a taste.
-    """
-    question = history.find_question(answer.question)
-    if not history.has_result or question in history.list_open_questions():
-        return True
-    if answer.question in history.get_submissions().answered_questions:
-        return question is not None and question.is_binding
-    return history.closed_by == "twins"  # a quicker answer of somebody else must not shut theirs out
 
 
 def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
@@ -323,13 +308,4 @@ def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
     return [person for person in history.get_config().proposal.participants if person in waiting]
 
 
-def waits_only_for(history: RoomHistory, person: str, now: datetime) -> bool:
-    """Return whether a provisional result still lies ahead, and nobody but the person is left to answer for it."""
-    result = history.current.result
-    binding = [question for question in history.list_open_questions() if question.is_binding]
-    awaited = {question.person for question in binding if not question.disputed_evidence}
-    if result is None or not result.provisional or person not in awaited:
-        return False
-    if not all(map(is_pseudonym, awaited - {person})):
-        return False
-    return can_leave(history.get_config(), person) and is_current(history, now) and not has_begun(history, now)
+

@@ -503,7 +503,7 @@ class _Writer:
         match self._result.outcome:
             case "no_opinion" | "no_quorum" if not self._is_open:
                 is_final = self._config.wait_for_people
-                return "The organiser can reopen the room." if is_final else "A vote or an answer will reopen the room."
+                return "The organiser can reopen the room." if is_final else "Members can reopen the room and vote."
             case "no_candidates" if self._asked.open_issues:
                 return "Anybody in the room can suggest an option on their ballot."
             case "incomplete" if self._asked.is_left_to_solver:

@@ -96,10 +96,11 @@ def _locate_unsent(history: RoomHistory) -> dict[str, int]:
     """Return the stream version of each unsent position that its person can still send, by person."""
     assert history.last is not None
     debate = history.debate
-    now = history.last.occurred_at
+    if not takes_position(history, history.last.occurred_at):
+        return {}
+
     versions = {position.content.person: position.version for position in debate.unsent}
     return {
         person: versions[person]
         for person in filter(debate.find_unsent, versions)
-        if takes_position(history, person, now)
     }

@@ -31,7 +31,7 @@ from parley.issues.request import IssueRequest, OptionRequest
 from parley.ports import ChatModel
 from parley.rooms.config import WEEK_S
 from parley.rooms.outcomes import Question
-from parley.rooms.submissions import MAX_SCORE, Submission
+from parley.rooms.submissions import MAX_SCORE, CloseRequested, Submission
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import configure_simulation
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -166,12 +166,11 @@ async def _compare_methods(
     twins = await asyncio.gather(*(_build_twin(who, panel.comments[who], embedder, model) for who in _PEOPLE))
     empty = [await _build_twin(who, [], embedder, None) for who in _PEOPLE]
 
-    poll = _Poll(panel, twins, model)
     results = {
-        "before asking": await poll.count(),
-        "after asking": await poll.answer_questions(),
+        "before asking": await _Poll(panel, twins, model).count(),
+        "after asking": await _Poll(panel, twins, model, waits=True).answer_questions(),
         "three random ratings": await _Poll(panel, twins, model).rate_at_random(),
-        "empty twins, after asking": await _Poll(panel, empty, None).answer_questions(),
+        "empty twins, after asking": await _Poll(panel, empty, None, waits=True).answer_questions(),
         "other people's mean": _Result(max(panel.popularity, key=panel.popularity.__getitem__)),
     }
     progress.step("room")
@@ -188,13 +187,14 @@ async def _build_twin(person: str, comments: Sequence[str], embedder: BenchEmbed
 
 
 class _Poll:
-    """A room with default settings and no time limits."""
+    """A room with default settings and no time limits. Only one that `waits` for people asks them for ratings."""
 
-    def __init__(self, panel: Panel, twins: Sequence[Twin], model: ChatModel | None) -> None:
+    def __init__(self, panel: Panel, twins: Sequence[Twin], model: ChatModel | None, *, waits: bool = False) -> None:
         options = tuple(OptionRequest(id=id, label=text) for id, text in panel.texts.items())
         request = {
             "project": PROJECT.id,
             "question": _QUESTION,
+            "wait_for_people": waits,
             "issues": [IssueRequest(name="statement", kind="choice", options=options)],
         }
         self._config = configure_simulation(_PEOPLE, NOW, request).replace(answer_s=WEEK_S, deadline_s=WEEK_S)
@@ -226,12 +226,13 @@ class _Poll:
         return _Result(winner, not (result.is_best_guess or result.provisional), self._given.total())
 
     async def answer_questions(self) -> _Result:
-        """Answer until nobody who has ratings left is asked. Whoever has rated least goes first."""
+        """Answer until nobody who has ratings left is asked, and close the room. Whoever has rated least goes first."""
         while True:
-            result = await self.count()
+            await self.count()
             asked = [question for question in self._history.list_open_questions() if self._can_answer(question)]
             if not asked:
-                return result
+                await self._submit(CloseRequested())
+                return await self.count()
             first = min(asked, key=lambda question: self._given[question.person])
             await self._submit(self._answer(first))
 

@@ -116,6 +116,11 @@ class Question(Value):
         """Whether the answer settles what is possible, rather than what is liked."""
         return self.kind == "unknown" and bool(self.parts)
 
+    @property
+    def is_about_limit(self) -> bool:
+        """Whether it asks if something is possible for the person. Only such a question outlasts a room's closing."""
+        return self.kind == "unknown"
+
     def place_in(self, room: str, title: str) -> "Question":
         """Return a copy for the person's inbox, with the room's ID and title, and its own ID as `<room>:<id>`."""
         return self.replace(id=f"{room}:{self.id}", room=room, title=title)

@@ -383,7 +383,7 @@ async def hide_room_message(services: Services, access: Access, id: Uid, message
 async def send_position(services: Services, access: Access, id: Uid, uid: Uid, body: PositionIn) -> PublicMessage:
     """Post your position under your name, as your twin wrote it or in your own words.
 
-    It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
+    It starts a pass, if any is left.
     """
     return await _post(id, SendPosition(uid, body.text), services)
 

@@ -82,11 +82,6 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
     reopeners = {reopening.person for reopening in history.list_since_closing(Reopened)}
     reopened = _find_latest(history, Reopened) if any(map(_is_announced, history.closings)) else 0
 
-    # After a card, the next count closes the room again.
-    is_brief = history.list_since_closing(BallotAccepted) or any(vote.card for vote in history.list_since_closing(Vote))
-    if is_brief and reopened and not config.wait_for_people:
-        return
-
     for person in _list_readers(history):
         if joined.get(person, 1) < reopened:
             if person not in reopeners:

@@ -8,7 +8,8 @@ import { deadlineField, expectedField, readDeadline, readExpected } from "../que
 import { announceChange, isActive } from "./status.js";
 
 /** @param {Room} state @param {Api.RoomChangeIn} body */
-export const changeRoom = ({ room_id }, body) => patch("/rooms/{id}", { id: room_id, body }).then(announceChange);
+export const changeRoom = ({ room_id, status }, body) =>
+  patch("/rooms/{id}", { id: room_id, body: { ...body, reopen: status === "closed" } }).then(announceChange);
 
 /** @param {Room} state @param {Api.CloseIn} body */
 export const closeRoom = ({ room_id }, body) => post("/rooms/{id}/close", { id: room_id, body }).then(announceChange);

@@ -37,19 +37,12 @@ export function createOwnPosition() {
 export const hasUnsentPosition = (state) =>
   Boolean(state.debate?.position) && !state.debate.is_posted && mayChange(state);
 
-/**
- * A room that the twins closed alone still takes a person's first position.
- * @param {Room} state
- */
-function mayChange({ status, closed_by, voted, debate: own }) {
-  const wasLeftToTwins = closed_by === "twins" || (closed_by === "answered" && !voted.length);
-  return status === "open" || (wasLeftToTwins && own.position?.voice !== "person");
-}
+/** @param {Room} state */
+const mayChange = ({ status }) => status === "open";
 
 /** @param {Room} state */
 function describeEffect(state) {
   if (!mayChange(state)) return "You can change these if the room is reopened.";
-  if (state.status === "closed") return "What you send or correct reopens the room.";
   if (!state.passes_left) return "Changes are taken in when the room closes, or if the organiser starts a debate.";
   return "What you send or correct starts another debate.";
 }
