@@ -10,8 +10,9 @@ from parley.options import MEDIATED
 from parley.rooms.results import Result
 from parley.rooms.submissions import RoomAnswer
 from serving.notifications.rules import derive_notifications
-from tests.histories.model import Group, Item
+from tests.histories.model import Group, Item, Lead
 from tests.histories.system import System
+from serving.api.room_view import RoomState
 
 
 class Referee:
@@ -40,6 +41,7 @@ class Referee:
         self._bookings = {}
         self._results = {}
         self._seated = set[str]()
+        self._rows: list[Item | str] = []
 
     def find_item(self, candidate: str) -> Item:
         return self.index_items()[candidate]
@@ -53,13 +55,17 @@ class Referee:
                     items[candidate.id] = item
         return items
 
-    def is_input_wanted(self, uid: str) -> bool:
-        """Whether a closed room has a question for the person, or its twins alone could not decide."""
-        if self.status != "closed":
-            return False
-        first = self._history.closings[0].result
-        were_unsure = first.is_best_guess or first.outcome != "decided" or not self._history.has_result
-        return bool(self._history.list_open_questions(uid)) or (self._history.closed_by == "twins" and were_unsure)
+    def find_lead(self) -> Lead | None:
+        """Return what people see in the lead, which in a secret poll is nothing."""
+        result = self._history.last_count.result
+        if result is None or result.winner is None or self._history.is_secret:
+            return None
+        return Lead(frozenset(self._list_winners(result)), result.winner.id if result.winner.wording else None)
+
+    def list_rows(self) -> list[Item | str]:
+        """Return the items and the ID of any proposal on the ballot."""
+        proposals = [option.id for option in self._history.last_count.options if option.wording]
+        return [*self._group.items, *proposals]
 
     async def check(self, *, may_open: bool = False, must_close: bool = False, is_cancelled: bool = False) -> None:
         """Check every rule. The arguments say what the step was entitled to do."""
@@ -86,8 +92,12 @@ class Referee:
         if history.status == "open" or has_closed:
             self._check_winner(history.current.result)
             self._check_cards(history.current.result)
+            self._check_turnout(history.current.result)
         if has_counted and history.status != "cancelled":
             await self._check_publication()
+        if history.status == "closed":
+            kinds = {question.kind for question in history.list_open_questions()}
+            assert kinds <= {"unknown"}, "a closed room asks for ratings"
         self._check_conflicts()
         await self._check_bookings(has_closed=has_closed)
         self._check_announcements(has_closed=has_closed)
@@ -130,6 +140,33 @@ class Referee:
                 assert not self._group.list_vetoers(item), f"a card has {item}, which is vetoed"
                 assert item not in self._group.people[card.person].vote, f"a card has {item}, which is rated"
 
+    def _check_turnout(self, result: Result) -> None:
+        """Check that people's own answers count, as long as they hold, and nothing else does."""
+        if result.turnout is None:
+            return
+
+        group = self._group
+        lead = self.find_lead()
+        people = [group.people[uid] for uid in group.seated]
+        possible = sum(person.may_have_answered(lead) for person in people)
+        certain = sum(person.has_delegated or lead in person.agreed for person in people)
+        assert result.turnout.answered <= possible, "somebody counts as having answered, but has not"
+        assert result.turnout.answered >= certain, "an answer was lost"
+
+    def _check_own_part(self, state: RoomState, uid: str) -> None:
+        """Check what a person is told of their answer, and what the record says of those who gave none."""
+        person = self._group.people[uid]
+        lead = self.find_lead()
+        assert (state.you.response == "agreed") == (lead in person.agreed), "an agreement holds for another result"
+        if state.status == "open" and (person.agreed or person.shown) and not person.may_have_answered(lead):
+            assert state.you.is_asked_again, "something else leads, but they are not asked again"
+            self.seen.add("asked again")
+
+        is_unanswered = not all(self._group.people[other].may_have_answered(lead) for other in self._group.seated)
+        if state.status == "closed" and state.config.wait_for_people and state.winner and is_unanswered:
+            assert "stood in for" in state.record.count, "the record hides that twins stood in"
+            self.seen.add("twins stood in")
+
     def _check_waiting(self) -> None:
         """Check that an open room has somebody to wait for, and time left."""
         now = self._system.clock.now()
@@ -140,7 +177,8 @@ class Referee:
             assert not (item.is_time and self._opened_at < item.hazard <= now), "the room outlasted an option"
         if self.expected and not self._closings and len(group.seated) + self.departures >= self.expected:
             is_asking = any(question.is_binding for question in self._history.list_open_questions())
-            assert is_asking or not all(map(group.has_answered, group.seated)), "the room waits for nobody"
+            lead = self.find_lead()
+            assert is_asking or not all(group.has_answered(uid, lead) for uid in group.seated), "the room waits for nobody"
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """Check that a room closes only for a reason, and decides if it can."""
@@ -153,11 +191,13 @@ class Referee:
         elif reason == "deadline":
             limits = [x.hazard for x in group.items if x.is_time and x.hazard + timedelta(hours=1) > self._opened_at]
             assert now + timedelta(hours=2) >= min([self._opened_at + timedelta(days=3), *limits]), "closed early"
-        elif reason == "answered" and not self._closings:
-            known = [uid for uid in group.seated if group.people[uid].vote or group.people[uid].limits]
-            known += [stored.person for stored in self._history.get_submissions().select(RoomAnswer)]
+        elif reason == "answered" and not self._is_decision_unchanged(result):
+            lead = self.find_lead()
+            answered = [uid for uid in group.seated if group.people[uid].may_have_answered(lead)]
             assert self.expected, "closed before all answered"
-            assert len(set(known)) + self.departures >= self.expected, "closed before all answered"
+            assert len(answered) + self.departures >= self.expected, "closed before all answered"
+        if reason in ("organiser", "deadline") and self.status == "open":
+            assert set(self.list_rows()) <= set(self._rows), "closing added an option"
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:
@@ -171,6 +211,11 @@ class Referee:
             assert self._history.list_open_questions() or group.left_behind, "a provisional result asks nothing"
         self.seen |= {f"closed by: {reason}", f"outcome: {result.outcome}"}
 
+    def _is_decision_unchanged(self, result: Result) -> bool:
+        """Whether a reopened room has closed with the winner that it had."""
+        before = self._history.closings[-2].result.winner if self._closings else None
+        return bool(before and result.winner and before.id == result.winner.id)
+
     async def _check_publication(self) -> None:
         """Check what the room shows of the votes.
 
@@ -180,6 +225,7 @@ class Referee:
         reader = self._group.seated[0]
         state = await self._system.read(reader)
         assert not state.you.ballot or state.you.ballot.person == reader, "a twin's ballot is shown to another person"
+        self._check_own_part(state, reader)
         if state.config.is_secret:
             assert state.grid is None
             assert state.status == "closed" or not (state.result or state.totals), "a secret poll shows what leads"
@@ -193,7 +239,9 @@ class Referee:
                 continue
             item = self.find_item(row.option)
             for uid, cell in row.votes.items():
-                assert group.people[uid].vote.get(item, cell.answer) == cell.answer, "the grid shows another vote"
+                person = group.people[uid]
+                has_agreed = Lead(frozenset([item]), None) in person.agreed
+                assert cell.answer == ("yes" if has_agreed else person.vote.get(item, cell.answer)), "the grid shows another vote"
             assert row.yes >= group.count_answers(item, "yes"), "a vote was lost"
 
     def _check_conflicts(self) -> None:
@@ -244,6 +292,7 @@ class Referee:
         self.steps += 1
         self.status = history.status
         self._seated = set(group.seated)
+        self._rows = self.list_rows()
         self._counts = len(history.completed_rounds)
         self._closings = len(history.closings)
         if has_counted:

@@ -1,5 +1,6 @@
 """The steps of a history. Each changes the real room and the model, and then has the invariants checked."""
 
+from parley.rooms.submissions import Agreed
 import asyncio
 from collections import Counter
 from collections.abc import Sequence
@@ -30,6 +31,7 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
     BallotAccepted,
     CloseRequested,
+    CountRetried,
     IssuesReviewed,
     Joined,
     Left,
@@ -140,17 +142,54 @@ class RoomMachine(RuleBasedStateMachine):
     @rule(who=_INDEX, ballot=_BALLOT, twin_down=st.none() | _INDEX)
     def vote(self, who: int, ballot: Sequence[str], twin_down: int | None) -> None:
         uid = _pick(self.group.seated, who)
-        is_wanted = self.referee.is_input_wanted(uid)
         self._vote(uid, ballot)
         is_counted = self.referee.status == "open"  # so the room already knows every twin's vetoes
         down = _pick(self.group.seated, twin_down) if is_counted and twin_down is not None else None
-        self._settle(may_open=is_wanted, down=down)
+        self._settle(down=down)
 
     @_in_state("open")
     @rule(ballots=st.lists(_BALLOT, min_size=1, max_size=3), skipped=st.integers(0, 1))
     def vote_at_once(self, ballots: list[Sequence[str]], skipped: int) -> None:
         for uid, ballot in zip(self.group.seated[skipped:], cycle(ballots)):
             self._vote(uid, ballot)
+        self._settle()
+
+    @_in_state("closed")
+    @rule(who=_INDEX, ballot=_BALLOT)
+    def reopen_and_vote(self, who: int, ballot: Sequence[str]) -> None:
+        self._vote(_pick(self.group.seated, who), ballot, reopen=True)
+        self._settle(may_open=True)
+
+    @precondition(lambda self: self.referee.status == "open" and self.system.history.last_count.result.winner)
+    @rule(people=st.sampled_from([slice(1), slice(1, None), slice(None)]))
+    def agree(self, people: slice) -> None:
+        """Have people agree to the winner. The model's limits do not change: agreeing lifts no veto or doubt."""
+        history = self.system.history
+        self._submit(CountRetried())  # so that a twin that was down has voted before
+        self._settle()
+        before = history.last_count.result
+        lead = self.referee.find_lead()
+        if before.winner is None:
+            return
+
+        can_agree = history.status == "open" and lead is not None and before.outcome != "tied"
+        for uid in self.group.seated[people]:
+            assert self._submit(Agreed(person=uid, option=before.winner.id)) == can_agree
+            if can_agree:
+                self.group.people[uid].agreed.add(lead)
+                self.referee.seen.add("agreed")
+        self._settle()
+        assert self.referee.find_lead() == lead, "agreeing counted against what led"
+
+    @_in_state("open")
+    @rule(who=_INDEX, is_delegated=st.booleans())
+    def accept_ballot(self, who: int, is_delegated: bool) -> None:
+        uid = _pick(self.group.seated, who)
+        assert self._submit(BallotAccepted(person=uid, is_delegated=is_delegated))
+        if is_delegated:
+            self.group.people[uid].has_delegated = True
+        else:
+            self.group.people[uid].see(self.referee.list_rows())
         self._settle()
 
     @precondition(lambda self: self._list_questions())
@@ -187,17 +226,17 @@ class RoomMachine(RuleBasedStateMachine):
         if self._submit(parse_ratings(self.system.history, card, {part.label: answer for part, answer in rated})):
             for part, answer in (pair for pair in rated if pair[0].issue != MEDIATED):
                 self.group.people[card.person].rate(self.referee.find_item(part.candidate), answer, part.evidence)
+            self._note_card(card.person, [part for part, answer in rated if answer == "no"])
             self.referee.seen.add("card rated")
-        self._settle(may_open=True)
+        self._settle()
 
     @precondition(lambda self: self._list_questions("rating"))
     @rule(which=_INDEX)
     def skip_card(self, which: int) -> None:
         card = _pick(self._list_questions("rating"), which)
-        if not self._submit(BallotAccepted(person=card.person, question=card.id)):
-            assert has_begun(self.system.history, self.system.clock.now()), "a card cannot be skipped"
-            return
-        self._settle(may_open=True)
+        assert self._submit(BallotAccepted(person=card.person, question=card.id)), "a card cannot be skipped"
+        self.group.people[card.person].has_delegated = True
+        self._settle()
         assert card.person not in {question.person for question in self._list_questions("rating")}, (
             "a skipped card is back"
         )
@@ -210,7 +249,7 @@ class RoomMachine(RuleBasedStateMachine):
         items = self.group.items
         first = self.group.items[0]
         issues = apply_goal(self.system.history.get_config().proposal.issues, "take" if first.dropped else "give_up")
-        assert self._submit(IssuesReviewed(issues=issues, is_reversal=True))
+        assert self._submit(IssuesReviewed(issues=issues, is_reversal=True), reopen=True)
         items[:] = [item.reverse() if item.issue == first.issue else item for item in items]
         self.referee.seen.add("reversed back" if first.dropped else "reversed")
         self._settle(may_open=True)
@@ -233,14 +272,13 @@ class RoomMachine(RuleBasedStateMachine):
     def depart(self, who: int, how: str) -> None:
         uid = _pick(self.group.seated, who)
         departure = Left(person=uid) if how == "leaves" else Removed(person=uid, discards_vetoes=how == "discarded")
-        is_awaited = any(question.is_binding for question in self.system.history.list_open_questions(uid))
         if self._submit(departure):
             self.group.seated.remove(uid)
             if how == "removed":
                 self.group.left_behind[uid] = self.referee.counted_vetoes.get(uid, set())
             self.group.people[uid] = Person()
             self.referee.departures += how != "discarded"
-        self._settle(may_open=is_awaited)
+        self._settle()
 
     @_in_state("draft", "open", "closed")
     @precondition(lambda self: not self.group.items[0].dropped)
@@ -276,7 +314,7 @@ class RoomMachine(RuleBasedStateMachine):
     def comment(self, who: int, withdraws: bool) -> None:
         """Post a comment, request a debate round, and optionally withdraw the comment.
 
-        The model does not change: words are neither a vote nor consent.
+        The model does not change: words are neither a vote, an answer nor consent, and they reopen nothing.
         """
         id = str(derive_id("comment", self.system.history.version))
         uid = _pick(self.group.seated, who)
@@ -329,24 +367,33 @@ class RoomMachine(RuleBasedStateMachine):
         assert self._submit(RoomCancelled())
         self._settle(is_cancelled=True)
 
-    def _submit(self, submission: Submission) -> bool:
-        return self._run(self.system.submit(submission))
+    def _submit(self, submission: Submission, *, reopen: bool = False) -> bool:
+        return self._run(self.system.submit(submission, reopen=reopen))
+
+    def _note_card(self, uid: str, refused: Sequence[Any]) -> None:
+        """Note that a person has rated a card. A "no" on it ends their agreement to that."""
+        person = self.group.people[uid]
+        person.see(self.referee.list_rows())
+        items = self.referee.index_items()
+        rows = {items.get(part.candidate, part.candidate) for part in refused}
+        person.agreed = {lead for lead in person.agreed if rows.isdisjoint(lead.rows)}
 
     def _correct(self, items: Sequence[Item]) -> None:
         parsed = self._run(read_correction(self.system.history, self._build_issues(items), OfflineQuestionParser()))
-        assert self._submit(IssuesReviewed(issues=parsed.issues))
+        assert self._submit(IssuesReviewed(issues=parsed.issues), reopen=True)
 
     def _settle(self, down: str | None = None, **step: bool) -> None:
         self._run(self.system.settle(down))
         self._run(self.referee.check(**step))
 
-    def _vote(self, uid: str, ballot: Sequence[str]) -> None:
+    def _vote(self, uid: str, ballot: Sequence[str], *, reopen: bool = False) -> None:
         vote = dict(zip(self.group.items, ballot, strict=False))
         answers = dict[str, Any]()
         ids = {item: id for id, item in self.referee.index_items().items()}
         for item, answer in vote.items():
             answers.setdefault(item.issue, {})[ids[item]] = answer
-        if self._submit(build_ballot_form(self.system.history, uid).parse(answers, {})):
+        if self._submit(build_ballot_form(self.system.history, uid).parse(answers, {}), reopen=reopen):
+            self.group.people[uid].see(self.referee.list_rows())
             self.group.record_vote(uid, vote)
 
     def _add_limit(self, who: int, which: int, confidential: bool) -> None:

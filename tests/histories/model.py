@@ -36,6 +36,18 @@ class Item(NamedTuple):
         return isinstance(self.hazard, datetime)
 
 
+class Lead(NamedTuple):
+    """What leads: an item of each issue, and the ID of the mediator's proposal if it is one."""
+
+    items: frozenset[Item]
+    proposal: str | None
+
+    @property
+    def rows(self) -> set[Item | str]:
+        """What stands for it on a ballot."""
+        return {self.proposal} if self.proposal else set(self.items)
+
+
 @dataclass
 class Person:
     """One person's limits and answers.
@@ -50,6 +62,9 @@ class Person:
         suspected: The items that their twin's last ballot could not clear.
         feared: The items to which they said no, and which their twin suspected then or since.
         proposals: Whether they called each of the mediator's proposals possible, by its ID.
+        agreed: What they have agreed to since their last vote.
+        shown: The items and proposals on the ballots that they sent or accepted. None before the first.
+        has_delegated: They leave it to their twin.
     """
 
     limits: dict[Hazard, str] = field(default_factory=dict)
@@ -61,6 +76,21 @@ class Person:
     suspected: set[Item] = field(default_factory=set)
     feared: set[Item] = field(default_factory=set)
     proposals: dict[str, bool] = field(default_factory=dict)
+    agreed: set[Lead] = field(default_factory=set)
+    shown: set[Item | str] | None = None
+    has_delegated: bool = False
+
+    def see(self, rows: Collection[Item | str]) -> None:
+        self.shown = {*(self.shown or ()), *rows}
+
+    def may_have_answered(self, lead: Lead | None) -> bool:
+        """Whether they have done anything that could be an answer to what leads. Comments and limits are none."""
+        if self.has_delegated or lead in self.agreed:
+            return True
+        return self.shown is not None and (lead is None or lead.rows <= self.shown)
+
+    def has_agreed_to(self, item: Item) -> bool:
+        return any(item in lead.items for lead in self.agreed)
 
     def accept(self, item: Item) -> None:
         self.ruled_out.discard(item)
@@ -127,6 +157,7 @@ class Group:
     def record_vote(self, uid: str, vote: dict[Item, str]) -> None:
         person = self.people[uid]
         person.vote = vote
+        person.agreed.clear()
         person.feared -= vote.keys()
         for item, answer in vote.items():
             if answer != "no":
@@ -156,11 +187,17 @@ class Group:
         return present | {uid for uid, items in self.left_behind.items() if item in items}
 
     def count_answers(self, item: Item, answer: str) -> int:
-        return sum(self.people[uid].vote.get(item) == answer for uid in self.seated)
+        """Count the votes on an item. A later agreement takes a "no" back."""
+        people = [self.people[uid] for uid in self.seated if self.people[uid].vote.get(item) == answer]
+        return sum(answer != "no" or not person.has_agreed_to(item) for person in people)
 
-    def has_answered(self, uid: str) -> bool:
-        """Whether the person has marked every item, and has learned of nothing against one that they accepted."""
+    def has_answered(self, uid: str, lead: Lead | None) -> bool:
+        """Whether the person has certainly answered: by delegating, agreeing, or marking every item without a veto."""
         person = self.people[uid]
+        if person.has_delegated or lead in person.agreed:
+            return True
+        if not person.may_have_answered(lead) or (lead and lead.proposal):
+            return False
         for item in self.items:
             if item not in person.vote or (person.vote[item] != "no" and person.vetoes(item)):
                 return False

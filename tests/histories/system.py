@@ -176,11 +176,12 @@ class System:
         await self._rooms.open(build_room_config(request, environment))
         await self._catch_up()
 
-    async def submit(self, submission: Submission) -> bool:
+    async def submit(self, submission: Submission, *, reopen: bool = False) -> bool:
         """Store a submission without running the room, and return whether it was accepted."""
         self.clock.advance(timedelta(seconds=1))
         try:
-            receipt = await self._rooms.submit(_ROOM, submission, key=next(self._keys))
+            role = "organiser" if reopen else None
+            receipt = await self._rooms.submit(_ROOM, submission, key=next(self._keys), reopen_as=role)
         except RequestError as error:
             assert error.status == 409
             return False
