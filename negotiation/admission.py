@@ -4,6 +4,9 @@ from collections.abc import Sequence
 
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
+from negotiation.options.opinions import list_targets
+from negotiation.outcomes.responses import find_response, is_asked_again
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import RequestError
@@ -13,6 +16,7 @@ from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
+    Agreed,
     AttendanceChanged,
     BallotAccepted,
     CandidateAnswer,
@@ -86,13 +90,18 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
     match submission:
         case Vote(card=str(card)):
             return card not in history.get_submissions().answered_questions
+        case Vote(person=person) if is_asked_again(history, person):
+            return True
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
             return last != submission or any(asked.is_binding for asked in history.list_open_questions(person))
-        case BallotAccepted(person=person, question=""):
-            return person not in history.get_submissions().confirmed_by
+        case Agreed(person=person):
+            return find_response(history, person) != "agreed"
+        case BallotAccepted(person=person, question="", is_delegated=False):  # the ballot may show more by now
+            offered = [target for option in history.last_count.options for target in list_targets(option)]
+            return not OwnVote(person, history.get_submissions()).has_accepted(offered)
         case BallotAccepted(person=person):
-            return person not in history.get_submissions().skipped_by
+            return not OwnVote(person, history.get_submissions()).has_delegated
         case CandidateAnswer(question=question):
             return question not in history.get_submissions().answered_questions
         case PassRequested():  # Its key makes the requests during one pass share the next.

@@ -1,8 +1,5 @@
 """Builds the ballot that a person is shown, and checks that their answer is about that ballot."""
 
-from typing import Literal
-
-from negotiation.outcomes.turnout import has_answered_in_person, list_answered
 from negotiation.people.ballot_form import (
     BallotForm,
     BallotProposal,
@@ -85,14 +82,6 @@ def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | 
         answer=answer,
         in_doubt=in_doubt,
     )
-
-
-def find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twin"] | None:
-    """Return whether the person or their twin has answered the room, or None if they are still awaited."""
-    count = history.last_count
-    if has_answered_in_person(history, person):
-        return "you"
-    return "twin" if count.result and person in list_answered(history, count, count.result) else None
 
 
 def check_version(history: RoomHistory, version: int | None) -> None:

@@ -18,7 +18,7 @@ from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, Reopened
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left
 from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)

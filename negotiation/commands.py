@@ -19,7 +19,16 @@ from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import StoredEvent
 from parley.rooms.debate import Message
-from parley.rooms.submissions import BallotAccepted, Joined, Left, PassRequested, Removed, RoomCancelled, Submission
+from parley.rooms.submissions import (
+    Agreed,
+    BallotAccepted,
+    Joined,
+    Left,
+    PassRequested,
+    Removed,
+    RoomCancelled,
+    Submission,
+)
 
 
 @dataclass(frozen=True)
@@ -106,8 +115,35 @@ class CastVote(RoomCommand):
 
 
 @dataclass(frozen=True)
+class Agree(RoomCommand):
+    """A participant's own yes to the option with this ID. It is refused unless that leads."""
+
+    person: str
+    option: str
+
+    @override
+    def read(self, history: RoomHistory) -> RoomInput:
+        require_seat(history.get_config(), self.person)
+        return RoomInput(Agreed(person=self.person, option=self.option))
+
+
+@dataclass(frozen=True)
+class LeaveToTwin(RoomCommand):
+    """A person lets their twin's ballot stand, whatever it knows and whatever leads. Only an open room takes it."""
+
+    person: str
+
+    @override
+    def read(self, history: RoomHistory) -> RoomInput | None:
+        require_seat(history.get_config(), self.person)
+        if history.status != "open":
+            return None
+        return RoomInput(BallotAccepted(person=self.person, is_delegated=True))
+
+
+@dataclass(frozen=True)
 class AcceptBallot(RoomCommand):
-    """A person lets their twin's ballot stand as their answer. It has no effect unless the room is open.
+    """A person says that their twin's ballot looks right. It has no effect unless the room is open.
 
     Attributes:
         version: That of the ballot which they saw. It is refused if the options have been edited since.

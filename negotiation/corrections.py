@@ -4,7 +4,6 @@ An ID stands for one label and time for good, so that no vote reaches an option 
 After the first vote, options can be added and removed, but not edited.
 """
 
-from parley.rooms.submissions import Agreed
 from collections.abc import Sequence
 from itertools import count
 
@@ -16,7 +15,7 @@ from parley.issues import Issue
 from parley.issues.base import SubjectIssue
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import Candidate
-from parley.rooms.submissions import IssuesReviewed, Vote
+from parley.rooms.submissions import Agreed, IssuesReviewed, Vote
 
 
 async def read_correction(

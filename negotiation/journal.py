@@ -11,7 +11,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from negotiation.context.supersession import list_effects
-from negotiation.lifecycle import admit_with_reopening, admit_submission
+from negotiation.lifecycle import admit_submission, admit_with_reopening
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import find_working_hours
 from negotiation.state import CountState, RoomHistory, apply_event

@@ -7,8 +7,10 @@ from negotiation.commands import RoomInput
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
+from parley.options import Option
 from parley.rooms.lessons import GoalLesson, Lesson, VoteLesson
-from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Vote
+from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import Agreed, CandidateAnswer, IssuesReviewed, Mark, Vote
 
 
 def find_lesson(history: RoomHistory, given: RoomInput) -> Lesson | None:
@@ -16,6 +18,8 @@ def find_lesson(history: RoomHistory, given: RoomInput) -> Lesson | None:
     match given.submission:
         case Vote() | CandidateAnswer() as vote:
             return _describe_vote(history, vote, given.paper or build_ballot_paper(history), given.why)
+        case Agreed(person=person, option=option):
+            return _describe_agreement(history, person, history.get_option(option, history.current))
         case IssuesReviewed() as review:
             return _find_new_goals(history, review)
         case _:
@@ -34,7 +38,8 @@ def _describe_vote(
         return replace(lesson, objections=[objection for ballot in ballots for objection in ballot.objections])
 
     submissions = history.get_submissions()
-    standing = [own.mark for own in OwnVote(person, submissions).marks.values()]
+    own = OwnVote(person, submissions)
+    standing = [marked.mark for marked in own.marks.values()]
     if given.card:  # It adds to their vote.
         if given.version != submissions.version:
             return None
@@ -43,10 +48,31 @@ def _describe_vote(
         return replace(lesson, given=given.replace(marks=marks))
 
     earlier = submissions.list_votes(person)
-    if not earlier:
+    agreed = [mark for option in own.agreements.values() for mark in _mark_parts(option, person, proposal)]
+    if not (earlier or agreed):
         return lesson
-    last = earlier[-1]
-    return replace(lesson, replaced=last.replace(marks=standing) if last.card else last)
+    last = earlier[-1] if earlier else Vote(person=person)
+    marks = standing if last.card else last.marks
+    return replace(lesson, replaced=last.replace(marks=[*marks, *agreed]))
+
+
+def _describe_agreement(history: RoomHistory, person: str, option: Option) -> VoteLesson:
+    """Present an agreement as a yes to its parts, which adds to the person's vote and says nothing of the rivals."""
+    proposal = history.build_proposal(history.last_count)
+    agreed = _mark_parts(option, person, proposal)
+    issues = {mark.issue for mark in agreed}
+    marks = OwnVote(person, history.get_submissions()).marks.values()
+    standing = [marked.mark for marked in marks if marked.mark.issue in issues]
+
+    vote = Vote(person=person, marks=(*standing, *agreed))
+    return VoteLesson(vote, proposal, (), find_twin_ratings(history, person))
+
+
+def _mark_parts(option: Option, person: str, proposal: RoomQuestion) -> list[Mark]:
+    """Return a yes to each part of an option, except for other people's tasks."""
+    tasks = {task.name for task in proposal.tasks}
+    parts = [(issue, id) for issue, id in sorted(option.parts) if issue not in tasks or id == person]
+    return [Mark(issue=issue, candidate=id, says="scored") for issue, id in parts]
 
 
 def _find_new_goals(history: RoomHistory, review: IssuesReviewed) -> GoalLesson | None:
@@ -58,5 +84,5 @@ def _find_new_goals(history: RoomHistory, review: IssuesReviewed) -> GoalLesson 
         return None
 
     submissions = history.get_submissions().values()
-    voters = {submission.person for submission in submissions if isinstance(submission, Vote | CandidateAnswer)}
+    voters = {given.person for given in submissions if isinstance(given, Vote | Agreed | CandidateAnswer)}
     return GoalLesson(proposal.room, {issue.name: issue.goal for issue in changed}, sorted(voters))

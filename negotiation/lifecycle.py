@@ -4,34 +4,28 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
                      ^----reopen-----'
 """
 
-from parley.rooms.submissions import Agreed
-from negotiation.outcomes.responses import find_leader
 from collections.abc import Collection
 from datetime import datetime
 
 from negotiation.deadline import find_deadline, has_noted_deadline
 from negotiation.options.opinions import Opinions, has_passed
-from negotiation.outcomes.conflicts import is_current
+from negotiation.outcomes.responses import find_leader
 from negotiation.outcomes.turnout import has_doubted_vote
-from negotiation.people.config_changes import can_leave
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
-from parley.identity import is_pseudonym
 from parley.rooms.config import CloseReason
-from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
+    Agreed,
     CloseRequested,
     ContextChanged,
     DeadlineChanged,
     GuestsAdmitted,
     IssuesReviewed,
-    Left,
-    NoteCorrected,
     PassRequested,
     ProfileChanged,
-    Removed,
     Reopened,
     RoomAnswer,
     Submission,
@@ -126,9 +120,6 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
 
 
-
-
-
 def _check_guests(history: RoomHistory) -> None:
     """Raise RequestError (409) if guests cannot join, because the room has adopted a proposal of the mediator.
 
@@ -176,11 +167,11 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     if _has_voting_ended(history, now):
         raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
     if isinstance(submission, Agreed):
-        check_agreement(history, submission)
+        _check_agreement(history, submission)
     return [] if isinstance(submission, Reopened) else [submission]
 
 
-def check_agreement(history: RoomHistory, agreement: Agreed) -> None:
+def _check_agreement(history: RoomHistory, agreement: Agreed) -> None:
     """Raise RequestError (409) unless the option leads. A secret poll refuses all alike, which reveals nothing."""
     if history.is_secret:
         raise RequestError("A secret poll does not show what leads.", 409, "Vote on your ballot.")
@@ -268,9 +259,6 @@ def _needs_recount(history: RoomHistory, review: IssuesReviewed, now: datetime) 
     return any(pending.kind in ("unused", "context") for pending in result.pending) and not has_begun(history, now)
 
 
-
-
-
 def takes_position(history: RoomHistory, now: datetime) -> bool:
     """Return whether participants may send a position or correct their note."""
     return history.status == "open" and not _has_voting_ended(history, now)
@@ -296,9 +284,6 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
     return False
 
 
-
-
-
 def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
     """List the people whose unread text keeps a closed room's result provisional, unless it is too late to recount."""
     result = history.current.result
@@ -306,6 +291,3 @@ def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
         return []
     waiting = {check.person for check in result.pending if check.kind == "unread"}
     return [person for person in history.get_config().proposal.participants if person in waiting]
-
-
-

@@ -2,11 +2,10 @@
 
 from collections.abc import Collection
 from datetime import datetime
-from typing import Literal
 
-from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings, find_who_answered
+from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings
 from negotiation.messages import write_withdrawal
-from negotiation.outcomes.turnout import has_answered_in_person
+from negotiation.outcomes.responses import find_response
 from negotiation.people.ballot_form import BallotProposal, BallotSection, Ratings
 from negotiation.people.config_changes import was_removed
 from negotiation.reopening import Role, may_reopen
@@ -35,8 +34,8 @@ class OwnView:
 
     @property
     def has_answered(self) -> bool:
-        """Whether they have answered in person."""
-        return has_answered_in_person(self._history, self._person)
+        """Whether they have given an answer that holds for what leads."""
+        return find_response(self._history, self._person) != "none"
 
     @property
     def has_twin_rated(self) -> bool:
@@ -64,10 +63,6 @@ class OwnView:
     def fill_proposal(self) -> BallotProposal | None:
         """Return the mediator's proposal with any answer of theirs, or None if no proposal is on the ballot."""
         return fill_proposal(self._history, self._person)
-
-    def find_who_answered(self) -> Literal["you", "twin"] | None:
-        """Return whether they or their twin have answered the room, or None if they are still awaited."""
-        return find_who_answered(self._history, self._person)
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID, if the room has put it to them."""

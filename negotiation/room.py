@@ -5,7 +5,6 @@
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
 
-from parley.rooms.submissions import Agreed
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -29,7 +28,7 @@ from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DraftRecord, Message
 from parley.rooms.results import Result
-from parley.rooms.submissions import Vote
+from parley.rooms.submissions import Agreed, Vote
 
 log = logging.getLogger(__name__)
 

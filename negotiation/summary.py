@@ -1,12 +1,12 @@
 """Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
 
-from negotiation.outcomes.responses import find_response
 from datetime import datetime
 
 from negotiation.context.supersession import list_warnings, write_ballot_notice
 from negotiation.deadline import find_deadline
 from negotiation.lifecycle import takes_position
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
+from negotiation.outcomes.responses import find_response
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
@@ -14,7 +14,6 @@ from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance
 from parley.rooms.question import format_option
 from parley.rooms.results import Result
-from parley.rooms.submissions import CandidateAnswer, Vote
 from parley.rooms.summary import Summary
 
 _MAX_OPTIONS = 32
@@ -100,7 +99,4 @@ def _locate_unsent(history: RoomHistory) -> dict[str, int]:
         return {}
 
     versions = {position.content.person: position.version for position in debate.unsent}
-    return {
-        person: versions[person]
-        for person in filter(debate.find_unsent, versions)
-    }
+    return {person: versions[person] for person in filter(debate.find_unsent, versions)}

@@ -3,8 +3,6 @@
 ballots and own votes -> listed options -> voting rule -> the mediator's proposal against the leader -> questions
 """
 
-from negotiation.options.opinions import list_targets
-from negotiation.outcomes.mediated import is_known
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -14,7 +12,7 @@ from negotiation.cards import deal_cards
 from negotiation.confirmations import Confirmations
 from negotiation.deadline import is_closing
 from negotiation.options.candidates import remove_mediated
-from negotiation.options.opinions import Opinions, Target, index_targets
+from negotiation.options.opinions import Opinions, Target, index_targets, list_targets
 from negotiation.options.pool import build_pool, select_members
 from negotiation.outcomes.attendance import (
     confirm_acceptance,
@@ -23,7 +21,7 @@ from negotiation.outcomes.attendance import (
     list_missed_times,
     list_not_attending,
 )
-from negotiation.outcomes.mediated import Challenge, admit_mediated
+from negotiation.outcomes.mediated import Challenge, admit_mediated, is_known
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
 from negotiation.outcomes.turnout import count_turnout, find_unrated
 from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_blockers, list_silent
@@ -183,8 +181,6 @@ class _Teller:
         """Whether the room waits for people's ratings. A plan is reviewed, not rated."""
         return self.config.wait_for_people and self.proposal.plan is None
 
-
-
     def _gather_ballots(self) -> Iterator[Ballot]:
         """Yield the ballot of each person who holds a veto, with their own vote applied.
 
@@ -291,7 +287,9 @@ class _Teller:
         """Return who leaves the remaining ratings to their twin: by saying so, or by agreeing to the winner."""
         return {person for person, own in self.votes.items() if own.has_delegated or _agrees(own, contest)}
 
-    def list_awaited(self, leader: Option | None, unrated: Mapping[Target, Sequence[str]], delegating: Collection[str]) -> list[UsefulRating]:
+    def list_awaited(
+        self, leader: Option | None, unrated: Mapping[Target, Sequence[str]], delegating: Collection[str]
+    ) -> list[UsefulRating]:
         """Return the missing ratings of what would win, and of what was added after a person's vote.
 
         A secret poll must not show what would win. Those who are `delegating` are not awaited.
@@ -407,12 +405,6 @@ def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
     """Return whether a ballot or its person's own scores hold anything that could rule an option out."""
     has_veto = any(rating.veto or rating.avoidable_veto for rating in index_targets(ballot).values())
     return has_veto or bool(ballot.clashes) or any(whole.score < REFUSED_BELOW for whole in own.scores.values())
-
-
-
-
-
-
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:

@@ -9,7 +9,8 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
-from negotiation.outcomes.turnout import get_turnout, has_answered_in_person
+from negotiation.outcomes.responses import choose_first_step, find_response, is_asked_again
+from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
 from negotiation.parsing.interface import QuestionParser
 from negotiation.plans.review import build_review
@@ -34,7 +35,7 @@ from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
-from parley.rooms.outcomes import Awaited, Outcome, Turnout
+from parley.rooms.outcomes import Awaited, FirstStep, Outcome, PersonResponse, Turnout
 from parley.rooms.public import (
     DecisionRecord,
     FailureFrame,
@@ -111,7 +112,9 @@ class YourPart(_Shown):
     """What only the caller is shown of a room, and what they may do there."""
 
     ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
-    has_answered: bool = Field(description="You have voted, or left the ratings to your twin.")
+    response: PersonResponse = Field(description="Your answer, if it holds for what leads. Your twin gives none.")
+    is_asked_again: bool = Field(description="You have answered before, but not on what leads now.")
+    first_step: FirstStep = Field(description="What to show first: what leads, to `agree` to, or the `ballot`.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
@@ -252,6 +255,7 @@ class RoomView:
         latest = history.get_config()
         proposal = config.proposal
         result = shown.result
+        person = self.reader.person or ""
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
 
         return RoomState(
@@ -289,7 +293,9 @@ class RoomView:
             follow_up=FollowUp(actions=_list_actions(self.events)),
             you=YourPart(
                 ballot=shown.find_own_ballot(),
-                has_answered=has_answered_in_person(history, self.reader.person or ""),
+                response=find_response(history, person),
+                is_asked_again=is_asked_again(history, person),
+                first_step=choose_first_step(history, person),
                 debate=shown.find_own_part(),
                 passes_left=history.debate.passes_left if config.has_debate else 0,
                 is_guest=self.reader.is_guest,

@@ -5,8 +5,6 @@ conversation, coarse totals and, in a public poll, the votes cast by hand. Every
 What the debate hides is left out of every round, together with the options that only it had proposed.
 """
 
-from parley.rooms.submissions import Agreed
-from negotiation.options.opinions import list_targets
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -15,6 +13,7 @@ from statistics import fmean
 
 from negotiation.context.guests import hide_citations, hide_context
 from negotiation.debate import Contribution
+from negotiation.options.opinions import list_targets
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
@@ -46,7 +45,7 @@ from parley.rooms.public import (
 )
 from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Result
-from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Submission, Vote, is_signed
+from parley.rooms.submissions import MAX_SCORE, Agreed, CandidateAnswer, Submission, Vote, is_signed
 
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
 """From this many sealed ballots, mean scores are published in these steps. With fewer, they are not published."""

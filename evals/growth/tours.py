@@ -112,6 +112,8 @@ def debate(team: Team) -> None:
     team.visit("get_ballot", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
+    team.call("cast_vote", id=known, option="Pizza marinara")
+    team.visit("agree", id=known, option=team.call("get_room", id=known, wait_s=30)["result"]["winner"]["id"])
 
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)

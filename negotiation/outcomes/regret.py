@@ -4,7 +4,6 @@ The expected regret of a choice is the expected value of perfect information abo
 theory", 1966). It is estimated by drawing plausible scores, and putting what was chosen against each rival.
 """
 
-from parley.rooms.submissions import MAX_SCORE
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
@@ -20,6 +19,7 @@ from parley.issues import Issue
 from parley.issues.choice import SubsetIssue
 from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.ballots import Rating
+from parley.rooms.submissions import MAX_SCORE
 
 _MAX_REGRET = 0.06
 """The expected regret, in points per person, up to which a result is firm."""

@@ -1,17 +1,16 @@
 """Who has answered a room, how many it expects, and what too few have rated."""
 
-from negotiation.outcomes.responses import judge_response
 from collections.abc import Collection, Mapping
 
 from negotiation.options.opinions import Target
 from negotiation.outcomes.mediated import is_known
+from negotiation.outcomes.responses import judge_response
 from negotiation.outcomes.winner import TallyInput
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
 from parley.issues import Issue
 from parley.options import MEDIATED, Candidate
 from parley.rooms.outcomes import Turnout
-from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
 

@@ -4,7 +4,6 @@ An answer counts only for the very option that it was given for. A veto also hol
 label, or at an overlapping time.
 """
 
-from parley.rooms.submissions import Agreed, BallotAccepted
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass
@@ -19,7 +18,16 @@ from parley.journal import StoredEvent
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.outcomes import PendingReason
-from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Joined, ProfileChanged, Submission, Vote
+from parley.rooms.submissions import (
+    Agreed,
+    BallotAccepted,
+    CandidateAnswer,
+    IssuesReviewed,
+    Joined,
+    ProfileChanged,
+    Submission,
+    Vote,
+)
 from parley.text.words import split_words
 
 

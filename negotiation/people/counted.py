@@ -4,15 +4,13 @@ Their "no" to a time means "I cannot come", and to a task of their own "I will n
 "no" to what may break one of their limits. Anything else can still win, unless most people refuse it.
 """
 
-from parley.rooms.submissions import MAX_SCORE
-from negotiation.options.opinions import list_targets
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from math import ceil
 from statistics import fmean
 
-from negotiation.options.opinions import Opinions, Target, index_targets, make_unknown_rating
+from negotiation.options.opinions import Opinions, Target, index_targets, list_targets, make_unknown_rating
 from negotiation.people.consent import NO_CONSENT, Listing
 from negotiation.people.own_vote import OwnMark, OwnVote
 from parley.attributes import NonChoice
@@ -22,6 +20,7 @@ from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, REFUSED_BELOW, Candi
 from parley.profile.base import CheckContext
 from parley.rooms.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import MAX_SCORE
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""

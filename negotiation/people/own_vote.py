@@ -4,19 +4,16 @@ An answer lapses when its option is removed. A veto stays with that time or labe
 the person's limits answers the question whether it is possible for them, and so is a veto.
 """
 
-from parley.schedule import Period
-from parley.rooms.submissions import Agreed, BallotAccepted
-from negotiation.options.opinions import list_targets
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from negotiation.options.opinions import Target
+from negotiation.options.opinions import Target, list_targets
 from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
 from parley.issues import Issue
 from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
 from parley.rooms.ballots import Rating
-from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Submission, Vote
+from parley.rooms.submissions import Agreed, BallotAccepted, CandidateAnswer, Left, Mark, Removed, Submission, Vote
 
 
 class OwnMark(NamedTuple):
@@ -369,9 +366,6 @@ class OwnVote:
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own
-
-
-
 
 
 def _index_confirmed(submissions: Iterable[Submission]) -> dict[Target, set[str]]:

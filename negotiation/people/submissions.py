@@ -1,13 +1,11 @@
 """The submissions that a round includes."""
 
 from collections.abc import Iterator, Mapping
-from functools import cached_property
 from typing import override
 
 from negotiation.people.consent import ConsentLog
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
-    BallotAccepted,
     ContextChanged,
     IssuesReviewed,
     Left,

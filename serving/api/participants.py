@@ -1,10 +1,8 @@
 """Who takes part in a room: their seats, and the ballot that each of them is shown."""
 
-from typing import Literal
-
 from pydantic import Field
 
-from negotiation.commands import AcceptBallot
+from negotiation.commands import AcceptBallot, LeaveToTwin
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import (
     BallotProposal,
@@ -33,10 +31,6 @@ class OwnBallot(Schema):
     sections: list[BallotSection]
     proposal: BallotProposal | None = Field(None, description="The mediator's proposal, if one stands.")
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
-    answered_by: Literal["you", "twin"] | None = Field(
-        None,
-        description="`you` have voted or accepted this ballot, or your `twin` knows enough. Null: you are awaited.",
-    )
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")
     ratings: list[OwnRating] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
@@ -108,7 +102,6 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     version = view.own.ballot_version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
     ballot.proposal = view.own.fill_proposal()
-    ballot.answered_by = view.own.find_who_answered()
     if reasons:
         ballot.ratings = await list_own_ratings(view, uid, services)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
@@ -118,14 +111,18 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
 @route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"))
 async def accept_ballot(
-    services: Services, access: Access, id: Uid, uid: Uid, version: int | None = None
+    services: Services, access: Access, id: Uid, uid: Uid, version: int | None = None, delegate: bool = False
 ) -> SubmissionOut:
-    """Let your twin's ballot stand as your answer, until the options are changed.
+    """Let your twin's ballot stand as your answer, for the options that it shows.
 
     The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
     to get 409 if the options have changed since you read it. An empty ballot, or one with blank rows, gets 409 too.
-    It has no effect on a closed room.
+    With `delegate`, you leave it to your twin, whatever it knows and whatever leads. It has no effect on a closed room.
     """
+    if delegate:
+        receipt = await services.rooms.submit(id, LeaveToTwin(uid))
+        return SubmissionOut(id=receipt.id)
+
     view = await load_own_room(uid, id, services)
     predicted = None
     if view.status == "open" and not view.own.has_twin_rated:  # They saw the ballot of their invitation.

@@ -81,7 +81,7 @@ async def list_questions(
 @route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid"))
 async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer one of your questions. An answer that counts can be changed. One about a limit reopens a closed room.
+    """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
     Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
     `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.

@@ -7,7 +7,7 @@ from functools import partial
 from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, Literal
 
-from typer import Argument, Option, Typer
+from typer import Argument, Option, Typer, confirm
 
 from serving.cli.console import (
     Json,
@@ -165,6 +165,34 @@ def decide(
         print(f"Room: {build_page_link(client, f'rooms/{room.room_id}')}", file=sys.stderr)
         room = _wait_for_count(client, room.room_id)
     report(as_json, room, *_describe_room(room), *describe_costs(room.you.cost))
+
+
+@command()
+def agree(
+    person: Person,
+    room_id: Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")],
+    option: Annotated[str | None, Option(help="The ID of what they saw lead. Default: show it, and ask.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Give a person's own yes to what leads in an open room."""
+    with open_client(url) as client:
+        option = option or _confirm_leader(_wait_for_count(client, room_id))
+        client.agree(room_id, person, option=option)
+        room = _wait_for_count(client, room_id)
+    report(as_json, room, f"You have agreed. {room.record.headline}")
+
+
+def _confirm_leader(room: "models.RoomState") -> str:
+    """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
+    result = room.result
+    if room.status != "open" or result is None or result.winner is None or result.outcome == "tied":
+        raise ValueError(f"There is nothing to agree to. {room.record.headline}")
+
+    for line in _describe_room(room):
+        print(build_text(line), file=sys.stderr)
+    confirm("Do you agree?", abort=True, err=True)
+    return result.winner.id
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:

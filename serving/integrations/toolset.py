@@ -219,6 +219,13 @@ TOOLS = {
             "their order and with commas. If it has neither, their own options, with commas.",
         },
     ),
+    "agree": AgentTool(
+        votes.agree,
+        "replaces",
+        "Pass on your person's own yes to what leads. The room sees it. Never agree in their place.",
+        ["room_id", "option", "person"],
+        hints={"option": "`winner_id` in get_room."},
+    ),
     "cast_vote": AgentTool(
         _cast_vote,
         "replaces",

@@ -13,7 +13,6 @@ from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.rooms.outcomes import Outcome
 from parley.rooms.submissions import (
-    BallotAccepted,
     DeadlineChanged,
     IssuesReviewed,
     Joined,

@@ -3,16 +3,16 @@
 from datetime import timedelta
 from itertools import product
 
+from negotiation.view import RoomState
+
 from negotiation.turns import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.options import MEDIATED
 from parley.rooms.results import Result
-from parley.rooms.submissions import RoomAnswer
 from serving.notifications.rules import derive_notifications
 from tests.histories.model import Group, Item, Lead
 from tests.histories.system import System
-from serving.api.room_view import RoomState
 
 
 class Referee:
@@ -178,7 +178,9 @@ class Referee:
         if self.expected and not self._closings and len(group.seated) + self.departures >= self.expected:
             is_asking = any(question.is_binding for question in self._history.list_open_questions())
             lead = self.find_lead()
-            assert is_asking or not all(group.has_answered(uid, lead) for uid in group.seated), "the room waits for nobody"
+            assert is_asking or not all(group.has_answered(uid, lead) for uid in group.seated), (
+                "the room waits for nobody"
+            )
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """Check that a room closes only for a reason, and decides if it can."""
@@ -241,7 +243,9 @@ class Referee:
             for uid, cell in row.votes.items():
                 person = group.people[uid]
                 has_agreed = Lead(frozenset([item]), None) in person.agreed
-                assert cell.answer == ("yes" if has_agreed else person.vote.get(item, cell.answer)), "the grid shows another vote"
+                assert cell.answer == ("yes" if has_agreed else person.vote.get(item, cell.answer)), (
+                    "the grid shows another vote"
+                )
             assert row.yes >= group.count_answers(item, "yes"), "a vote was lost"
 
     def _check_conflicts(self) -> None:

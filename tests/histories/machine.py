@@ -1,6 +1,5 @@
 """The steps of a history. Each changes the real room and the model, and then has the invariants checked."""
 
-from parley.rooms.submissions import Agreed
 import asyncio
 from collections import Counter
 from collections.abc import Sequence
@@ -19,7 +18,6 @@ from negotiation.ballots import build_ballot_form, build_ballot_paper
 from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
-from negotiation.lifecycle import has_begun
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.identity import derive_id
@@ -29,6 +27,7 @@ from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
+    Agreed,
     BallotAccepted,
     CloseRequested,
     CountRetried,

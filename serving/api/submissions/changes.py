@@ -7,6 +7,7 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 from negotiation.goals import apply_goal
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.parsing.offline.completion import complete_proposal
+from negotiation.reopening import Role
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.view import RoomView
 from parley.errors import RequestError
@@ -48,11 +49,12 @@ class RoomChangeIn(Schema):
     )
     closes_at: AwareDatetime | None = Field(None, description="The new deadline.")
     cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, even if it has closed.")
+    reopen: bool = Field(default=False, description="With `issues`, `goal` or `confirmed`: reopen a closed room.")
 
     @model_validator(mode="after")
     def _require_one(self) -> Self:
-        """Require exactly one of the fields."""
-        if len(self.model_dump(exclude_none=True)) != 1:
+        """Require exactly one change."""
+        if len(self.model_dump(exclude={"reopen"}, exclude_none=True)) != 1:
             raise ValueError("give exactly one of issues, goal, confirmed, expected, closes_at and cancelled")
         return self
 
@@ -89,9 +91,10 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     view = await services.rooms.view(id)
     if body.confirmed or body.goal or body.issues is not None:
         await access.spend("rooms")
+        reopen_as = "organiser" if body.reopen else None
         if body.goal:
-            return await _change_goal(view, body.goal, services)
-        return await _review_issues(view, body.issues, services)
+            return await _change_goal(view, body.goal, services, reopen_as)
+        return await _review_issues(view, body.issues, services, reopen_as)
 
     config = view.config
     if body.cancelled:
@@ -106,25 +109,27 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     return describe_understanding(config)
 
 
-async def _review_issues(view: RoomView, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
+async def _review_issues(
+    view: RoomView, corrected: list[IssueRequest] | None, services: Services, reopen_as: Role | None
+) -> Understanding:
     """Submit the `corrected` issues or, without any, confirm the room's own, and return its new understanding."""
     config = view.config
     issues = ()
     if corrected:
         correction = await view.read_correction(corrected, services.parser)
         issues = apply_goal(correction, goal=None)
-    await services.rooms.submit(view.id, IssuesReviewed(issues=issues))
+    await services.rooms.submit(view.id, IssuesReviewed(issues=issues), reopen_as=reopen_as)
     return describe_understanding(config.apply_review(issues))
 
 
-async def _change_goal(view: RoomView, goal: Goal, services: Services) -> Understanding:
+async def _change_goal(view: RoomView, goal: Goal, services: Services, reopen_as: Role | None) -> Understanding:
     """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
     config = view.config
     listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))
-        await services.rooms.submit(view.id, IssuesReviewed(issues=issues, is_reversal=True))
+        await services.rooms.submit(view.id, IssuesReviewed(issues=issues, is_reversal=True), reopen_as=reopen_as)
     return describe_understanding(config)
 
 
@@ -138,7 +143,7 @@ async def cancel_room(services: Services, access: Access, id: Uid) -> Submission
 @route("POST /rooms/{id}/close", status=202, errors=[404, 409])
 @operation(manages_room("id"), limit="rooms")
 async def close_room(services: Services, access: Access, id: Uid, body: CloseIn = _PLAIN_CLOSING) -> SubmissionOut:
-    """Stop waiting: those who have answered decide, and the time is booked.
+    """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
     This is also how a plan is accepted. Closing a closed room again has no effect.
     """

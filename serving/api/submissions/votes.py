@@ -4,7 +4,7 @@ from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from negotiation.commands import AnswerQuestion
+from negotiation.commands import Agree, AnswerQuestion
 from negotiation.people.ballot_form import CardAnswer
 from negotiation.seats import NotSeated
 from serving.api.operation import operation, route
@@ -45,6 +45,26 @@ class AnswerIn(Schema):
         return self
 
 
+class AgreementIn(Schema):
+    """What a person agrees to."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "5d41402abc4b2a76b9719d911017c592"}]})
+    option: str = Field(max_length=128, description="The ID of the leading option that you saw: `result.winner.id`.")
+
+
+@route("PUT /rooms/{id}/agreements/{uid}", status=202, errors=[404, 409], core=True)
+@operation(is_self("uid") & in_room("id"))
+async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: AgreementIn) -> SubmissionOut:
+    """Say yes to what leads, and leave the other options to your twin. If something else leads by now: 409.
+
+    It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your name.
+    """
+    if await _may_seat_self(uid, id, services):
+        await seat_member(uid, id, services, is_approved=False)
+    receipt = await services.rooms.submit(id, Agree(uid, body.option))
+    return SubmissionOut(id=receipt.id)
+
+
 @route("PUT /rooms/{id}/votes/{uid}", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid") & in_room("id"))
 async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
@@ -72,7 +92,7 @@ async def _may_seat_self(person: str, room: str, services: Services) -> bool:
 
 @operation(is_self("uid") & in_room("id"))
 async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer a room's question, or change an answer. This reopens a closed room."""
+    """Answer a room's question, or change an answer. One about a limit reopens a closed room."""
     asked = body.question.removeprefix(f"{id}:")
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
     receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.ratings))
