@@ -1351,8 +1351,6 @@ class OwnBallot(Model):
     """The mediator's proposal, if one stands."""
     version: int
     """How often the options have been edited. Send it back with the vote."""
-    answered_by: Literal["you", "twin"] | None = None
-    """`you` have voted or accepted this ballot, or your `twin` knows enough. Null: you are awaited."""
     secret: bool
     notice: str
     """Who will see the vote. Always show it."""
@@ -2750,8 +2748,12 @@ class YourPart(Model):
 
     ballot: PublicBallot | None
     """Yours, once it is counted."""
-    has_answered: bool
-    """You have voted, or left the ratings to your twin."""
+    response: Literal["none", "agreed", "voted", "accepted", "delegated"]
+    """Your answer, if it holds for what leads. Your twin gives none."""
+    is_asked_again: bool
+    """You have answered before, but not on what leads now."""
+    first_step: Literal["agree", "ballot"]
+    """What to show first: what leads, to `agree` to, or the `ballot`."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     passes_left: int

@@ -150,7 +150,7 @@ class Operations:
         answer: str = NOT_GIVEN,
         ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
     ) -> models.SubmissionOut:
-        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room.
+        """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
         Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
         `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
@@ -672,6 +672,7 @@ class Operations:
         expected: int | None = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         cancelled: Literal[True] | None = NOT_GIVEN,
+        reopen: bool = NOT_GIVEN,
     ) -> models.Understanding:
         """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
 
@@ -684,6 +685,14 @@ class Operations:
     ) -> models.ActionOut:
         """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
 
+    @operation("PUT", "/rooms/{id}/agreements/{uid}")
+    def agree(self, id: str, uid: str, *, option: str) -> models.SubmissionOut:
+        """Say yes to what leads, and leave the other options to your twin. If something else leads by now: 409.
+
+        It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your
+        name.
+        """
+
     @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
     def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
         """Get your ballot, with your last answers and those that your twin suggests.
@@ -692,18 +701,21 @@ class Operations:
         /rooms/{id}/votes/{uid}.
         """
 
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version"])
-    def accept_ballot(self, id: str, uid: str, *, version: int | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Let your twin's ballot stand as your answer, until the options are changed.
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "delegate"])
+    def accept_ballot(
+        self, id: str, uid: str, *, version: int | None = NOT_GIVEN, delegate: bool = NOT_GIVEN
+    ) -> models.SubmissionOut:
+        """Let your twin's ballot stand as your answer, for the options that it shows.
 
         The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
         ballot's `version` to get 409 if the options have changed since you read it. An empty ballot, or one
-        with blank rows, gets 409 too. It has no effect on a closed room.
+        with blank rows, gets 409 too. With `delegate`, you leave it to your twin, whatever it knows and
+        whatever leads. It has no effect on a closed room.
         """
 
     @operation("POST", "/rooms/{id}/close")
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Stop waiting: those who have answered decide, and the time is booked.
+        """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
         This is also how a plan is accepted. Closing a closed room again has no effect.
         """
@@ -780,7 +792,7 @@ class Operations:
     def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
         """Post your position under your name, as your twin wrote it or in your own words.
 
-        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
+        It starts a pass, if any is left.
         """
 
     @operation("GET", "/rooms/{id}/record.md")

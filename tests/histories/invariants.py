@@ -3,9 +3,8 @@
 from datetime import timedelta
 from itertools import product
 
-from negotiation.view import RoomState
-
 from negotiation.turns import MAX_SPEAKERS
+from negotiation.view import RoomState
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.options import MEDIATED

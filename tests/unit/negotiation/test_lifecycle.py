@@ -71,6 +71,7 @@ def get_decided(history: RoomHistory) -> str:
 
 async def test_nothing_reaches_a_twin_until_the_expected_people_have_answered() -> None:
     room = Rehearsal(expected=3)
+    await room.vote("ana", "early")
     history = await room.vote("ben", "late")
     assert (history.status, history.current.result.turnout.describe()) == ("open", "2 of 3 have answered")
     assert await room.journal.head("twin/ana") == 0
@@ -78,27 +79,10 @@ async def test_nothing_reaches_a_twin_until_the_expected_people_have_answered() 
     assert (history.closed_by, get_decided(history), await room.is_booked("ana")) == ("answered", "late", True)
 
 
-@pytest.mark.parametrize(
-    ("twin", "status"),
-    [
-        ({}, "closed"),
-        ({"likes": {"early": 5}}, "open"),
-        ({"likes": {"early": 5}, "rules_out": {"late"}}, "closed"),
-        ({"guesses": True}, "open"),
-        ({"importing": True}, "open"),
-        ({"unchecked": {"early"}}, "open"),
-        ({"fails_in": {"ballot"}}, "open"),
-    ],
-)
-async def test_a_twin_answers_only_if_it_knows_enough(twin: dict[str, Any], status: str) -> None:
-    room = Rehearsal(expected=2)
-    room.twins["ben"] = ScriptedTwin("ben", **{"likes": {"early": 5, "late": 4}} | twin)
-    assert (await room.count()).status == status
-
-
 @pytest.mark.parametrize("departure", [Left, Removed])
 async def test_nobody_waits_for_a_person_who_is_gone(departure: type[Left | Removed]) -> None:
     room = Rehearsal(expected=4)
+    await room.vote("ana", "early")
     await room.vote("ben", "early")
     assert (await room.count(departure(person="cleo"), Joined(person="dev", name="Dev"))).status == "open"
     assert (await room.vote("dev", "early")).closed_by == "answered"
@@ -159,7 +143,7 @@ async def test_closed_room_changes_its_seats_but_not_its_decision() -> None:
     later = (ProfileChanged(person="ben"), Left(person="cleo"), Joined(person="dev", name="Dev"), CloseRequested())
     assert (await room.count(*later)).current.number == closed.current.number
     assert [await room.is_booked(twin) for twin in room.twins] == [True, True, False, False]
-    assert get_decided(await room.count(Reopened(person="ben"))) == "late"
+    assert get_decided(await room.count(Reopened(person="ben"), CloseRequested())) == "late"
     await room.count(RoomCancelled())
     assert not any([await room.is_booked(twin) for twin in room.twins])
 
@@ -173,7 +157,7 @@ async def test_person_who_returns_is_booked_again() -> None:
 
 @pytest.mark.parametrize(("answer", "decided"), [("yes", "early"), ("no", "late")])
 async def test_answer_to_an_open_question_reopens_a_provisional_result(answer: str, decided: str) -> None:
-    room = Rehearsal(expected=3)
+    room = Rehearsal()
     room.twins["ben"].unchecked = frozenset({"early"})
     history = await room.count(CloseRequested())
     [question] = history.list_open_questions()
@@ -182,14 +166,25 @@ async def test_answer_to_an_open_question_reopens_a_provisional_result(answer: s
     assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", decided, False)
 
 
-async def test_where_the_twins_could_not_decide_everybody_has_one_vote() -> None:
+async def test_a_room_that_the_twins_could_not_decide_asks_nothing_and_takes_a_vote_only_if_reopened() -> None:
     room = Rehearsal()
     room.twins["ana"].likes = {}
-    await room.count()
-    for person in ("ana", "ben", "cleo"):
-        assert (await room.vote(person, "late")).status == "closed"
+    assert not (await room.count()).list_open_questions()
     with pytest.raises(RequestError, match="closed"):
-        await room.vote("ana", "early")
+        await room.vote("ana", "late")
+    await room.submit(room.paper.parse_vote("ana", "late", {}), reopen=True)
+    assert get_decided(await room.count()) == "late"
+
+
+async def test_a_closed_room_takes_other_options_only_if_reopened() -> None:
+    room = Rehearsal(expected=3)
+    await room.count(CloseRequested())
+    [when] = room.config.proposal.issues
+    change = IssuesReviewed(issues=(when.with_candidates(when.candidates[:1]),))
+    with pytest.raises(RequestError, match="closed"):
+        await room.count(change)
+    await room.submit(change, reopen=True)
+    assert (await room.count()).status == "open"
 
 
 async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -264,16 +259,12 @@ async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Qu
 
 
 @pytest.mark.parametrize("departure", [Left, Removed])
-async def test_provisional_result_does_not_wait_for_a_person_who_is_gone(departure: type[Left | Removed]) -> None:
+async def test_a_departure_reopens_nothing_but_counts_once_somebody_does(departure: type[Left | Removed]) -> None:
     room, _ = await close_in_doubt("ben", expected=3)
-    history = await room.count(departure(person="ben"))
+    assert len((await room.count(departure(person="ben"))).closings) == 1
+    history = await room.count(Reopened())
     assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", "early", False)
     assert (await room.is_booked("ana"), await room.is_booked("ben")) == (True, False)
-
-
-async def test_departure_leaves_a_result_alone_that_still_waits_for_another() -> None:
-    room, _ = await close_in_doubt("ben", "cleo", expected=3)
-    assert len((await room.count(Left(person="ben"))).closings) == 1
 
 
 async def test_late_answer_or_departure_does_not_move_what_has_begun() -> None:
@@ -285,17 +276,8 @@ async def test_late_answer_or_departure_does_not_move_what_has_begun() -> None:
 
 
 async def test_only_a_changed_answer_reopens_a_second_time() -> None:
-    room, [question] = await close_in_doubt("ben", expected=3)
+    room, [question] = await close_in_doubt("ben")
     yes, no = (room.paper.parse_answer(question, answer) for answer in ("yes", "no"))
     await room.count(yes)
     assert len((await room.count(yes)).closings) == 2
     assert get_decided(await room.count(no)) == "late"
-
-
-async def test_question_about_an_opinion_is_no_lasting_right_to_reopen() -> None:
-    room = Rehearsal()
-    room.twins["ana"].likes = {}
-    [question] = (await room.count()).list_open_questions("ben")
-    assert get_decided(await room.count(room.paper.parse_answer(question, "late"))) == "late"
-    with pytest.raises(RequestError, match="closed"):
-        await room.count(room.paper.parse_answer(question, "early"))

@@ -3,16 +3,17 @@
 import pytest
 
 from negotiation.ballots import build_ballot_form
-from parley.options import Candidate
-from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed
+from parley.rooms.submissions import BallotAccepted, CloseRequested
 from tests.unit.negotiation.polls import FILMS, Poll, make_issue, name_result
 from tests.unit.privacy.group import Group
 
 
-async def test_nothing_leads_until_somebody_has_answered() -> None:
-    poll = await Poll.open(make_issue("food", "pizza", "sushi"), ana="I like pizza.", expected=3)
+@pytest.mark.parametrize(("ana", "leader"), [("I like pizza.", "pizza"), ("I hate sushi.", "no_opinion")])
+async def test_what_leads_is_shown_at_once_unless_nobody_knows_anything_about_it(ana: str, leader: str) -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "sushi"), ana=ana, expected=3)
     result = await poll.vote("")
-    assert (result.winner, result.turnout.answered, len(result.questions)) == (None, 0, 3)
+    assert name_result(result) == leader
+    assert result.turnout.answered == 0
     assert name_result(await poll.vote("-- yi")) == "pizza"
 
 
@@ -86,20 +87,8 @@ async def test_an_accepted_ballot_lifts_no_doubt() -> None:
     assert (result.turnout.answered, result.provisional) == (3, True)
     assert [(question.person, question.is_binding) for question in result.questions] == [("ana", True)]
     history = await poll.group.get_history(poll.room)
-    assert history.status == "open"
     [section] = build_ballot_form(history, "ana").list_sections((), history.current.ballots["ana"].index_ratings())
     assert (section.rows[0].suggested, section.rows[0].in_doubt) == (None, True)
-
-
-async def test_an_acceptance_ends_when_the_options_change() -> None:
-    poll = await Poll.open(make_issue("food", "pizza", "sushi"), expected=3)
-    result = await poll.group.submit(
-        poll.room, *(BallotAccepted(person=person) for person in ("ana", "ben")), reopen=False
-    )
-    assert result.turnout.answered == 2
-    [issue] = (await poll.group.get_history(poll.room)).get_config().proposal.issues
-    changed = issue.with_candidates([*issue.candidates, Candidate(id="fondue", label="fondue")])
-    assert (await poll.group.submit(poll.room, IssuesReviewed(issues=(changed,)), reopen=False)).turnout.answered == 0
 
 
 async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win() -> None:
@@ -112,7 +101,7 @@ async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win()
     result = await group.vote(room, "cem", ideas={"food": "Blorp"})
     assert (result.winner, result.awaited) == (None, ("ana", "ben"))
     state = await group.read(room, "ana")
-    assert (state.status, state.you.has_answered) == ("open", True)
+    assert (state.status, state.you.is_asked_again) == ("open", True)
     assert [question.kind for question in state.result.questions] == ["rating"]
     assert name_result(await group.vote(room, "ana", scores={"Blorp": 5})) == "Blorp"
 
