@@ -149,7 +149,7 @@ class Briefer:
         """
         profile = self.policy.profile
         sayable = self.policy.list_sayable()
-        searches = [topic, *await self.selector.write_searches(topic)] if sayable else [topic]
+        searches = [topic, *await self.selector.write_searches(topic)] if sayable and self.model else [topic]
 
         limits = [entry for entry in sayable if _choose_part(entry.value) in ("needs", "hours")]
         others = [entry for entry in sayable if _choose_part(entry.value) in ("wants", "skills")]

@@ -8,9 +8,11 @@ from typing import Protocol
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
+from parley.context import ContextSource, ProjectContext
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
+from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Person, Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
@@ -20,6 +22,7 @@ from parley.profile.matching import OptionMatcher
 from parley.profile.unread import ReadingStatus
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
+from parley.rooms.question import RoomQuestion
 
 Publish = Callable[[str, str], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
@@ -110,6 +113,19 @@ class PeopleLookup(Protocol):
         """Return the IDs of the projects that the person is a member of."""
 
 
+class RequestReader(Protocol):
+    """Reads a request for advice, which comes as a question with one issue."""
+
+    async def parse_options(self, asked: RoomQuestion, labels: Sequence[str]) -> tuple[Issue, Sequence[str]]:
+        """Return the options with their times, prices and goal, and what to search a large profile for."""
+
+    async def find_issues(self, asked: RoomQuestion) -> Sequence[Issue]:
+        """Return what an open question asks for, as far as that can be read without an LLM."""
+
+    async def read_rules(self, asked: RoomQuestion, sources: Sequence[ContextSource]) -> ProjectContext:
+        """Return the rules that a project's context and decisions set for the question. Raises LlmError."""
+
+
 @dataclass(frozen=True)
 class TwinDependencies:
     """Everything that a twin needs. `model` is for `Job.run`, and is None in offline mode."""
@@ -127,6 +143,7 @@ class TwinDependencies:
     matcher: OptionMatcher
     answerer: AnswerGenerator
     model: ChatModel | None = None
+    request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
     releases_all: bool = False  # whether files are released without being asked for
     find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions

@@ -7,20 +7,20 @@ from dataclasses import replace
 from functools import partial
 from typing import Self
 
+from actors.advice import Adviser
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
 from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
 from actors.rating.conflicts import ConflictChecker, digest_stated_limits, drop_plain_views
 from actors.rating.evaluation import Evaluator
 from actors.rating.faithfulness import replay_votes
-from actors.rating.recommendation import Adviser
+from actors.rating.recommendation import check_unused
 from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
@@ -30,7 +30,6 @@ from parley.errors import LlmError, RetrievalError, ServerError, VoteError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, is_planner_id, make_chat_key, new_transaction, project_address, twin_address
-from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.options import Candidate, Option
 from parley.posts import make_withdrawal_key
@@ -44,7 +43,6 @@ from parley.rooms.recommendations import (
     ConflictQuery,
     RecommendationRecord,
     RecommendationRequest,
-    Suggestions,
 )
 from parley.rooms.topics import may_have_topic
 from parley.schedule import Period
@@ -62,7 +60,7 @@ class Twin:
     It has four jobs, which follow in this order:
 
     - It chats: `reply`.
-    - It advises its person: `recommend` and `suggest`.
+    - It advises its person: `recommend`.
     - It informs planners: `brief` and `answer_inquiry`.
     - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `write_reply` and `cast_ballot`.
 
@@ -85,7 +83,7 @@ class Twin:
         load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
         selector = self.memory.selector if dependencies.model else None  # Code reads all entries.
         self._evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, selector, uses_choices=True)
-        self._adviser = Adviser(self._evaluator, dependencies.model)
+        self.adviser = Adviser(self._evaluator, self.memory, dependencies)
         self._conflicts = ConflictChecker(self._evaluator)
         self._similarity = SimilarityService(dependencies.embedder)
 
@@ -191,35 +189,35 @@ class Twin:
             return await replay_votes(self._evaluator, policy.profile, proposal)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank options for the person, and journal the result. A repeated request ID returns the stored one."""
-        await self.memory.read_ahead_of_queue()
-        reading = await self.memory.check_reading()
-        profile = drop_credential_entries(await self.memory.profile())
-        recommendation = await self._adviser.recommend(profile, request)
-
+        """Rank or propose options for the person, and journal that. A repeated request ID returns the stored result."""
+        recommendation = await self.adviser.recommend(request)
         new = NewEvent(
             stream=self._stream,
             key=recommendation.subject,
             occurred_at=request.asked_at,
-            event=Recommended(recommendation=recommendation.replace(importing=reading.is_running)),
+            event=Recommended(recommendation=recommendation),
         )
         stored = await self._dependencies.journal.append([new], new_transaction(), fence=self.memory.fence)
         return select_events(stored, Recommended)[0].recommendation
 
-    async def suggest(self, request: RecommendationRequest, issues: Sequence[Issue] = ()) -> Suggestions:
-        """Propose options for `recommend`. Without an LLM, `issues` say what the question asks for."""
-        profile = drop_credential_entries(await self.memory.profile())
-        return await self._adviser.suggest(profile, request, issues)
-
     async def brief(
-        self, project: str, topic: str, period: Period | None = None, asker: str | None = None, program: str = ""
+        self,
+        project: str,
+        topic: str,
+        period: Period | None = None,
+        asker: str | None = None,
+        program: str = "",
+        *,
+        uses_llm: bool = True,
     ) -> MemberBrief:
         """Return for a planner what the project may hear of the person, closest to `topic` first, and journal that.
 
         With a `period`, the brief also gives the hours that they can work in it. It is for the person `asker`, or for
-        the `program` with this planner ID.
+        the `program` with this planner ID. Unless it `uses_llm`, embeddings alone choose among many entries.
         """
         briefer = await self._load_briefer(project, topic)
+        if not uses_llm:
+            briefer = replace(briefer, model=None)
         brief = await briefer.write_brief(topic, period)
         if said := brief.list_sources():
             await self._log_briefing(project, said, asker, program=program)
@@ -340,7 +338,7 @@ class Twin:
     async def check_unused(self, proposal: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
         async with self._enter_room(proposal) as policy:
-            return await self._adviser.check_unused(policy, proposal, winner)
+            return await check_unused(self._evaluator, policy, proposal, winner)
 
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, dict[str, str]]:
         """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone.

@@ -29,6 +29,7 @@ from ingestion.extraction.grounding import IndexedText, Segment
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
+from negotiation.advice import AdviceReader
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError
@@ -164,6 +165,7 @@ class VolatileTwin:
             matcher=build_matcher(model),
             answerer=build_answerer(model, embedder),
             model=model,
+            request_reader=AdviceReader(model),
             default_mode="speak_for_me",
             releases_all=True,
             open_workspace=self._open_workspace,
@@ -177,7 +179,7 @@ class VolatileTwin:
 
     async def _open_workspace(self) -> VolatileWorkspace:
         """Return what the twin's chat tools work on."""
-        return VolatileWorkspace(self.twin, self.clock, self.model)
+        return VolatileWorkspace(self.twin, self.clock)
 
     def tick(self) -> datetime:
         """Return the time for the person's next words. It is after their last, even if the clock has stopped."""

@@ -8,11 +8,9 @@ from actors.chat.workspace import Recommend, ToolResult
 from actors.dependencies import NoWorkspace
 from actors.profile.citations import cite_entries
 from actors.rating.advice_text import describe_advice, summarise_advice
-from actors.rating.recommendation import add_parsed_options, build_candidates
 from actors.twin import Twin
-from negotiation.parsing.job import build_parser
 from parley.identity import new_transaction
-from parley.ports import ChatModel, Clock
+from parley.ports import Clock
 from parley.rooms.recommendations import RecommendationRequest
 
 
@@ -22,11 +20,17 @@ class VolatileWorkspace:
 
     twin: Twin
     clock: Clock
-    model: ChatModel | None
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
-        record = await self.twin.recommend(await self._build_request(tool))
+        request = RecommendationRequest(
+            id=new_transaction(),
+            context=tool.question,
+            options=tool.options or None,
+            project=None,
+            asked_at=self.clock.now(),
+        )
+        record = await self.twin.recommend(request)
         profile = await self.twin.memory.profile()
 
         results = [ToolResult(summarise_advice(record))]
@@ -34,24 +38,6 @@ class VolatileWorkspace:
             entries = [entry for entry in profile.entries if entry.id in advice.rating.evidence]
             results.append(ToolResult(describe_advice(advice), cite_entries(entries)))
         return results
-
-    async def _build_request(self, tool: Recommend) -> RecommendationRequest:
-        """Build the request with the tool's options, parsed for times and prices, or else with the twin's ideas."""
-        labels = tuple(candidate.label for candidate in build_candidates(tool.options))
-        request = RecommendationRequest(
-            id=new_transaction(),
-            context=tool.question,
-            options=labels or None,
-            project=None,
-            asked_at=self.clock.now(),
-            is_offline=self.model is None,
-        )
-        if not labels:
-            return request.replace(suggested=await self.twin.suggest(request))
-
-        parser = build_parser(self.model)
-        parsed = await parser.parse_options(tool.question, labels, request.asked_at, self.twin.principal.timezone)
-        return add_parsed_options(request, parsed.issues[0]).replace(searches=parsed.searches)
 
     async def _refuse(self, *_: object, **__: object) -> NoReturn:
         """Raise `NoWorkspace`, in place of all that needs a server."""

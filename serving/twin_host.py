@@ -19,6 +19,7 @@ from actors.twin import Twin
 from actors.twin_actor import TwinInActor
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
+from negotiation.advice import AdviceReader
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
@@ -126,6 +127,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         embedder=stores.embedder,
         people=adapters.registry,
         publish=adapters.streams.publish,
+        request_reader=AdviceReader(adapters.model),
         find_decisions=adapters.decisions.find_for_chat,
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,

@@ -1,32 +1,23 @@
 """A twin's advice to its own person: its recommendations, their choices, and private notes about a room."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from itertools import chain
 
-from actors.matching.occasions import judge_occasions
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluation, Evaluator
-from actors.rating.suggestions import (
-    SUGGEST,
-    suggest_offline,
-)
-from parley.context import describe_checks
+from parley.context import ProjectContext, describe_checks
 from parley.identity import derive_id
 from parley.issues import Issue
 from parley.issues.choice import ChoiceIssue
 from parley.issues.yes_no import YesNoIssue, type_standard_answers
 from parley.options import EVEN_ODDS, Candidate, Choice, Option
-from parley.ports import ChatModel
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice, RatedOption
-from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.entries import ProfileEntry
 from parley.rooms.ballots import BaseRating
-from parley.rooms.context_checks import add_facts, check_choices
+from parley.rooms.context_checks import check_choices
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
-from parley.system.concurrency import run_scoring
+from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
 
 ISSUE_NAME = "choice"
 
@@ -42,7 +33,6 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         participants=(person,),
         asked_at=request.asked_at,
         timezone=timezone,
-        project_context=request.project_context,
         context=tuple(note.quote for note in request.notes),
         searches=request.searches,
     )
@@ -123,68 +113,47 @@ def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOpt
     return RatedOption(label=label, score=score, expected=expected, confidence=confidence)
 
 
-class Adviser:
-    """Ranks options for the twin's own person, without writing anything. Rating raises LlmError."""
+async def check_unused(
+    evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion, winner: Option
+) -> list[ProfileEntry]:
+    """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
+    unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
+    if not unused:
+        return []
 
-    def __init__(self, evaluator: Evaluator, model: ChatModel | None) -> None:
-        self._evaluator = replace(evaluator, for_owner=True)
-        self._model = model
+    person = policy.profile.person
+    chosen = {choice.issue: choice.candidates for choice in winner.choices}
+    issues = []
+    for issue in proposal.issues:
+        own = tuple(candidate for candidate in chosen.get(issue.name, ()) if issue.commits(person, candidate))
+        issues.append(issue.with_candidates(own))
+    decided = proposal.close(issues)
 
-    async def suggest(self, profile: Profile, request: RecommendationRequest, issues: Sequence[Issue]) -> Suggestions:
-        """Propose answers to the request's question. Without an LLM, its `issues` say what it asks for."""
-        proposal = build_proposal(request, profile.person, profile.timezone)
-        profile = await self._select(profile, proposal)
-        profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
-        known = await self._evaluator.build_request(profile, proposal, ())
-        if self._model:
-            return await SUGGEST.run(self._model, known)
-        return await run_scoring(lambda: suggest_offline(known, issues))
-
-    async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank the request's options, or those of the twin's suggestions that nothing rules out."""
-        proposal = build_proposal(request, profile.person, profile.timezone)
-        proposal = add_facts(proposal.close(proposal.issues))
-        evaluation = await self._evaluator.evaluate(await self._select(profile, proposal), proposal)
-
-        advice = [_build_advice(evaluation, candidate) for issue in proposal.issues for candidate in issue.candidates]
-        if request.options is None:
-            advice = [_add_proposal(option, request) for option in advice if not option.is_ruled_out]
-        advice.sort(key=lambda option: (option.is_ruled_out, -option.rating.score, -option.rating.confidence))
-        return RecommendationRecord(request=request, advice=tuple(advice))
-
-    async def _select(self, profile: Profile, proposal: RoomQuestion) -> Profile:
-        """Return the profile with the entries that apply to a question's project, occasion and time."""
-        return select_for_question(profile, proposal, await judge_occasions(profile, proposal, self._model))
-
-    async def check_unused(
-        self, policy: DisclosurePolicy, proposal: RoomQuestion, winner: Option
-    ) -> list[ProfileEntry]:
-        """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
-        unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
-        if not unused:
-            return []
-
-        person = policy.profile.person
-        chosen = {choice.issue: choice.candidates for choice in winner.choices}
-        issues = []
-        for issue in proposal.issues:
-            own = tuple(candidate for candidate in chosen.get(issue.name, ()) if issue.commits(person, candidate))
-            issues.append(issue.with_candidates(own))
-        decided = proposal.close(issues)
-
-        profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
-        evaluation = await Evaluator(self._evaluator.matcher, self._evaluator.fold).evaluate(profile, decided)
-        assessments = chain.from_iterable(by_subject.values() for by_subject in evaluation.checks.values())
-        checks = chain.from_iterable(assessment.checks for assessment in assessments)
-        unmet = dict.fromkeys(check.evidence_id for check in checks if check.status != "met")
-        return [unused[id] for id in unmet if id in unused]
+    profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
+    evaluation = await Evaluator(evaluator.matcher, evaluator.fold).evaluate(profile, decided)
+    assessments = chain.from_iterable(by_subject.values() for by_subject in evaluation.checks.values())
+    checks = chain.from_iterable(assessment.checks for assessment in assessments)
+    unmet = dict.fromkeys(check.evidence_id for check in checks if check.status != "met")
+    return [unused[id] for id in unmet if id in unused]
 
 
-def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
+def rank_options(request: RecommendationRequest, evaluation: Evaluation, rules: ProjectContext) -> tuple[Advice, ...]:
+    """Return the advice on each option, best first. The twin's own proposals are left out if they are ruled out."""
+    (issue,) = evaluation.proposal.issues
+    advice = [_build_advice(evaluation, candidate, rules) for candidate in issue.candidates]
+    if request.options is None:
+        advice = [_add_proposal(option, request) for option in advice if not option.is_ruled_out]
+    advice.sort(key=lambda option: (option.is_ruled_out, -option.rating.score, -option.rating.confidence))
+    return tuple(advice)
+
+
+def _build_advice(evaluation: Evaluation, candidate: Candidate, rules: ProjectContext) -> Advice:
     """Build the advice on one candidate from its rating and checks. One that breaks a project's rule scores 0."""
     issue = evaluation.issues[ISSUE_NAME]
     rating = evaluation.get_rating(issue, candidate)
-    context = check_choices(evaluation.proposal, [Choice(issue=issue.name, candidates=(candidate,))])
+    context = check_choices(
+        evaluation.proposal.with_context(rules), [Choice(issue=issue.name, candidates=(candidate,))]
+    )
     if reasons := describe_checks(check for check in context if check.status == "violated"):
         rating = rating.replace(
             score=0.0, confidence=1.0, basis="stated", reasons=(*reasons, *rating.reasons), explanation=""

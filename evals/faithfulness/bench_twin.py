@@ -9,7 +9,7 @@ import numpy as np
 from actors.chat.retrieval import RetrievalRequest
 from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
-from actors.rating.recommendation import record_choice
+from actors.rating.recommendation import build_candidates, record_choice
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.clock import FixedClock
@@ -76,7 +76,12 @@ class BenchTwin(VolatileTwin):
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
         """Ask the twin to rank the options."""
         request = RecommendationRequest(
-            id=self._next_id(), context=question, options=tuple(options), project=None, asked_at=self._now
+            id=self._next_id(),
+            context=question,
+            options=tuple(options),
+            candidates=build_candidates(options),
+            project=None,
+            asked_at=self._now,
         )
         return await self.twin.recommend(request)
 

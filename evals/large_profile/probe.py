@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Mapping, Sequence
 from typing import cast
 
+from actors.rating.recommendation import build_candidates
 from evals.faithfulness.bench_twin import NOW
 from evals.large_profile.cases import Question
 from evals.large_profile.life import Said
@@ -110,9 +111,11 @@ class ProbedTwin(VolatileTwin):
         )
 
         with record_requests() as suggesting:
-            await self.twin.suggest(request)
+            await self.twin.adviser.suggest(request)
         with record_requests() as rating:
-            await self.twin.recommend(request.replace(options=sorted(options)))
+            await self.twin.recommend(
+                request.replace(options=sorted(options), candidates=build_candidates(sorted(options)))
+            )
         return {"suggest": suggesting.text, "recommend": rating.text}
 
     async def probe_brief(self, question: Question, llm: ChatModel | None = None) -> dict[str, str]:

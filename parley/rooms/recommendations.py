@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import LimitCheck, LimitStatus
-from parley.context import ContextCheck, ContextCitation, ProjectContext, describe_checks
+from parley.context import ContextCheck, ContextCitation, ContextSource, describe_checks
 from parley.options import Candidate, Choice, Goal
 from parley.records import Evidence, Value
 from parley.rooms.ballots import PrivateRating
@@ -30,12 +30,13 @@ class RecommendationRequest(Value):
     """A person's question to their own twin.
 
     Attributes:
-        options: The labels to choose among. None if the twin has `suggested` its own.
-        candidates: The same options with their times, prices and attributes, if they were parsed.
+        options: The labels to choose among. With None, the twin fills in `suggested`.
+        candidates: The same options with their times, prices and attributes, if they have been parsed.
         goal: Whether the best option is taken or given up. None leaves it to the parser.
         is_offline: No LLM was connected.
         plan: What "yes" means, if the options are yes and no.
-        project_context: What the project has settled. Only the checks against it are stored.
+        sources: The project's context and decisions. Only the checks against them are stored.
+        group: The project's members, who share a price for the whole group. They are not stored.
         notes: The project's texts and its members' words, the most important last. They are not stored.
         searches: What the LLM that read the options would look for in a large profile. They are not stored.
         members: Whose names and words are in `notes`. An erasure by any of them takes the advice along.
@@ -52,7 +53,8 @@ class RecommendationRequest(Value):
     goal: Goal | None = None
     is_offline: bool = False
     plan: Candidate | None = None
-    project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
+    sources: tuple[ContextSource, ...] = Field(default=(), exclude=True)
+    group: tuple[str, ...] = Field(default=(), exclude=True)
     notes: tuple[ContextCitation, ...] = Field(default=(), exclude=True)
     searches: tuple[str, ...] = Field(default=(), exclude=True)
 

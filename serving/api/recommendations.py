@@ -11,33 +11,23 @@ from actors.brief import MemberBrief
 from actors.profile.citations import contains_words
 from actors.rating.advice_text import describe_advice, describe_certainty, explain_advice, summarise_advice
 from actors.rating.recommendation import (
-    ISSUE_NAME,
-    add_parsed_options,
-    build_candidates,
     build_proposal,
     record_choice,
     record_scores,
 )
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.context.reader import build_context
 from negotiation.goals import describe_assumption
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import LimitCheck, LimitStatus
-from parley.context import ContextCheck, ContextCitation, ContextRule, ContextSource
-from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
+from parley.context import ContextCheck, ContextCitation
+from parley.errors import RequestError, RetrievalError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
-from parley.issues import Issue
 from parley.options import NO_OPINION, Goal
-from parley.people import Person
+from parley.people import Person, Project
 from parley.profile.decisions import OwnChoice
 from parley.profile.estimates import Basis
 from parley.records import Evidence
-from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
-from parley.system.log import bind_scope
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 from serving.api.decisions import list_decisions
@@ -150,20 +140,12 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         context=body.context,
         options=tuple(body.options) if body.options is not None else None,
         goal=body.goal,
-        is_offline=services.adapters.llm.name is None,
         project=body.project,
         asked_at=services.adapters.clock.now(),
     )
 
-    with bind_scope(twin=person.uid):
-        sources = await services.context.load_sources(body.project, body.context) if body.project else []
-        request = request.replace(notes=[source.to_citation() for source in sources])
-        if body.project and not request.is_offline:
-            request = request.replace(notes=[*request.notes, *await _describe_project(body.project, services, access)])
-        if request.options is None:
-            request = await _add_suggestions(request, sources, person, services)
-        request = await _parse_options(request, person.timezone, services)
-        request = await _add_project_context(request, sources, person, services)
+    if body.project:
+        request = await _add_project(request, body.project, person, services, access)
 
     record = await services.twin(person.uid).call(Twin.recommend, request)
     return await _present_ranking(record, person.uid, services)
@@ -209,64 +191,29 @@ async def _save_choice(
     return ChoiceOut(id=str(events[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
 
 
-async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:
-    """Return the request with the times, prices, attributes and goal that the parser finds in its options."""
-    if not (given := build_candidates(request.options or ())):
-        return request
-
-    labels = [candidate.label for candidate in given]
-    parsed = await services.parser.parse_options(request.context, labels, request.asked_at, timezone)
-    return add_parsed_options(request, parsed.issues[0]).replace(searches=parsed.searches)
-
-
-async def _add_suggestions(
-    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
+async def _add_project(
+    request: RecommendationRequest, id: str, person: Person, services: Services, access: Access
 ) -> RecommendationRequest:
-    """Return the request with options that the twin proposes. Without an LLM, a shortlist takes precedence."""
-    twin = services.twin(person.uid)
-    if not request.is_offline:
-        request = await _add_members(request, person, services)
-        return request.replace(suggested=await twin.call(Twin.suggest, request))
-
-    proposal = _build_named_proposal(request, person)
-    (listed,) = fill_shortlists(proposal.with_context(build_context(proposal, sources, None))).issues
-    if listed.candidates:
-        return request.replace(options=[candidate.label for candidate in listed.candidates])
-    return request.replace(suggested=await twin.call(Twin.suggest, request, _find_issues(request, person)))
-
-
-def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Issue]:
-    """Return the issues that the offline parser finds in a request's text, or none if it cannot read it."""
-    asked = ParseRequest(question=request.context, asked_at=request.asked_at, timezone=person.timezone)
-    try:
-        return parse_question(asked).issues
-    except RequestError:
-        return ()
-
-
-def _build_named_proposal(request: RecommendationRequest, person: Person) -> RoomQuestion:
-    """Express a request as a room's question with one issue.
-
-    The issue is named as a room would name it, so that the same topics of the project's context match it.
-    """
-    proposal = build_proposal(request, person.uid, person.timezone)
-    name = " and ".join(issue.name for issue in _find_issues(request, person))[:80] or ISSUE_NAME
-    return proposal.with_issues((proposal.issues[0].replace(name=name),))
-
-
-async def _add_members(request: RecommendationRequest, person: Person, services: Services) -> RecommendationRequest:
-    """Return the request with its project's other members, and notes on what they let the group hear.
-
-    This asks each of their twins for a brief. A request without a project is unchanged.
-    """
-    if request.project is None:
+    """Return the request with what the project `id` knows. Only an LLM that proposes options is told of its members."""
+    project = await services.adapters.registry.get_project(id)
+    sources = await services.context.load_sources(id, request.context)
+    notes = [source.to_citation() for source in sources]
+    request = request.replace(sources=sources, notes=notes, group=project.members)
+    if services.adapters.model is None:
         return request
 
-    project = await services.adapters.registry.get_project(request.project)
+    request = request.replace(notes=[*notes, *await _describe_project(id, services, access)])
+    return await _add_members(request, project, person, services) if request.options is None else request
+
+
+async def _add_members(
+    request: RecommendationRequest, project: Project, person: Person, services: Services
+) -> RecommendationRequest:
+    """Return the request with the project's other members, and notes from their twins on what the group may hear."""
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
         others,
-        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid),
+        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid, uses_llm=False),
         MemberBrief,
         services,
     )
@@ -278,32 +225,6 @@ async def _add_members(request: RecommendationRequest, person: Person, services:
     names = ", ".join(member.name for member in (person, *briefs))
     roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
     return request.replace(notes=[*notes, *request.notes, roster], members=others)
-
-
-async def _add_project_context(
-    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
-) -> RecommendationRequest:
-    """Return the request with the rules that its project's context and earlier decisions set for its options.
-
-    It is unchanged without a project, sources or options. Raises LlmError if the LLM cannot read the context.
-    """
-    if not (request.project and sources and (request.options or request.suggested.candidates)):
-        return request
-
-    members = (await services.adapters.registry.get_project(request.project)).members
-    proposal = _build_named_proposal(request, person).replace(participants=members)
-    context = await services.context.reader.read(proposal, sources)
-    if context.llm_failure:
-        kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
-        raise kind("The LLM could not read the project's context.")
-
-    decided = [  # Advice overturns nothing, so an earlier decision counts as a rule.
-        ContextRule(**dict(precedent.to_citation()), issues=precedent.issues, judgements=precedent.judgements)
-        for precedent in context.precedents
-        if precedent.judgements
-    ]
-    rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
-    return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()))
 
 
 async def _describe_project(project: str, services: Services, access: Access) -> list[ContextCitation]:
