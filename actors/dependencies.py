@@ -64,7 +64,10 @@ class ChatJournal(Journal, Protocol):
         """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
-        """Return the `last` turns of a chat session, oldest first."""
+        """Return the `last` turns of a chat session, oldest first, as `hide_withdrawn` leaves them."""
+
+    async def hide_withdrawn(self, turns: Sequence[StoredEvent]) -> list[StoredEvent]:
+        """Return chat turns with a notice in place of each answer that may repeat words which were withdrawn since."""
 
     async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this ID, or None if there is none."""

@@ -125,7 +125,8 @@ class Twin:
         stored = await self._dependencies.journal.find(self._stream, key)
         if stored is None:
             raise RetrievalError(f"no message {message_id} in session {session_id}")
-        return stored.narrow(MessageAnswered).event.answer
+        (shown,) = await self._dependencies.journal.hide_withdrawn([stored])
+        return shown.narrow(MessageAnswered).event.answer
 
     def _find_oldest_unanswered(self, session_id: str, sender: str) -> StoredEvent[MessageSent]:
         """Return the sender's first message in a session that has no answer yet. There must be one."""

@@ -142,7 +142,7 @@ class TwinChat:
         exchange = await self._gather_evidence(message, search, is_owner=is_owner)
 
         reply = await self._generate_reply(exchange)
-        exchange.answer = _convert_reply(reply, exchange.found)
+        exchange.answer = _convert_reply(reply, exchange.found, has_llm=exchange.has_llm)
         exchange.recorded = await self._memory.record_message(message, states_nothing=reply.states_nothing)
         stated = exchange.recorded.entries  # A command may take some of them back.
 
@@ -157,7 +157,7 @@ class TwinChat:
             if is_unread:
                 await _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
-        if command or exchange.answer.pick_list or reply.kind == "unknown":
+        if command or reply.kind == "unknown":
             await self._tell_outcome(exchange)
         return exchange.answer, exchange.events
 
@@ -260,7 +260,7 @@ class TwinChat:
         if exchange.answer.text:
             await exchange.sink(" ")
         reply = await self._dependencies.answerer.answer(replace(request, history=()), exchange.sink)
-        exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
+        exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found, has_llm=exchange.has_llm))
 
     async def _report_changes(self, exchange: _Exchange, reply: Reply, *, has_command: bool) -> None:
         """Tell the owner what their message changed in the profile, and what it made private as a precaution.
@@ -526,21 +526,29 @@ def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent]
     )
 
 
-def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
+def _convert_reply(reply: Reply, found: Retrieved, *, has_llm: bool) -> Answer:
     """Turn a generator's reply into an answer that also names the sources that were read or unavailable.
 
     An LLM sees the session's earlier answers, so whatever was read for those counts as read for this one.
     """
-    earlier = [id for turn in select(found.turns, MessageAnswered) for id in turn.event.answer.read]
+    read = list(reply.read)
+    quoted_rooms = dict(reply.quoted_rooms)
+    if has_llm and (reply.text or reply.receipts):
+        for turn in select(found.turns, MessageAnswered):
+            read += turn.event.answer.read
+            quoted_rooms |= turn.event.answer.quoted_rooms
+
     return Answer(
         text=reply.text,
         receipts=reply.receipts,
         kind=reply.kind,
         evidence=reply.evidence,
-        read=tuple(dict.fromkeys([*earlier, *reply.read])) if reply.text or reply.receipts else (),
+        read=tuple(dict.fromkeys(read)) if reply.text or reply.receipts else (),
+        quoted_rooms=quoted_rooms,
         missing_sources=tuple(dict.fromkeys(found.missing)),
         links=reply.links,
         pick_list=reply.pick_list,
+        group_question=reply.group_question,
     )
 
 
@@ -565,8 +573,10 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
         evidence=tuple({evidence.id: evidence for evidence in (*first.evidence, *second.evidence)}.values()),
         missing_sources=tuple(dict.fromkeys(first.missing_sources + second.missing_sources)),
         read=first.read + second.read,
+        quoted_rooms=second.quoted_rooms | first.quoted_rooms,
         recorded=first.recorded + second.recorded,
         importing=first.importing or second.importing,
         pick_list=first.pick_list or second.pick_list,
+        group_question=first.group_question or second.group_question,
         links=tuple(dict.fromkeys(first.links + second.links)),
     )

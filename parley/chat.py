@@ -17,6 +17,14 @@ class PageLink(Value):
     fragment: str = Field(pattern="^#/", description="For example `#/rooms/ID`.")
 
 
+class GroupQuestion(Value):
+    """A question that the person may put to their group, with POST /rooms. Nobody else sees it until they do."""
+
+    project: str | None = Field(default=None, description="Null if the person has yet to choose the group.")
+    question: str
+    options: tuple[str, ...] = Field(default=(), description="The labels of its one issue, the recommended first.")
+
+
 AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"]
 """How an answer was made.
 
@@ -83,11 +91,14 @@ class Answer(Value):
         kind: How it was made. None for a part that is appended to another answer.
         evidence: Everything that the text or a receipt uses or names. Erasing any of it erases the answer.
         read: The IDs of the project texts and rooms that its LLM read, cited or not. They too take it along.
+        quoted_rooms: The rooms whose words it may repeat, by ID, with the version at which each was read.
+            A later withdrawal there hides the answer.
         missing_sources: The stores that could not be searched.
         recorded: What the message changed in the profile.
         importing: An import was still running.
         pick_list: The list that the answer asks to pick from.
         links: The rooms that the answer is about, and the pages where the person can go on.
+        group_question: What the answer offers to put to a group.
         cost: The LLM usage.
     """
 
@@ -96,12 +107,19 @@ class Answer(Value):
     kind: AnswerKind | None = None
     evidence: tuple[Evidence, ...] = ()
     read: tuple[str, ...] = ()
+    quoted_rooms: dict[str, int] = Field(default_factory=dict)
     missing_sources: tuple[str, ...] = ()
     recorded: tuple[RecordedEntry, ...] = ()
     importing: bool = False
     pick_list: PickList | None = None
     links: tuple[PageLink, ...] = ()
+    group_question: GroupQuestion | None = None
     cost: Cost = Cost()
+
+    @property
+    def source_ids(self) -> set[str]:
+        """The IDs of what it cites or has read of a project."""
+        return {*self.read, *(cited.id for cited in self.evidence if cited.source == "context")}
 
     @property
     def full_text(self) -> str:

@@ -184,6 +184,10 @@ class VolatileJournal:
         turns = select(await self.read_all(twin_address(person)), MessageSent, MessageAnswered)
         return [turn for turn in turns if turn.event.session_id == session_id][-last:]
 
+    async def hide_withdrawn(self, turns: Sequence[StoredEvent]) -> list[StoredEvent]:
+        """Hide nothing: only on a server does a chat read other people's words."""
+        return list(turns)
+
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Find nothing: only a server shares texts with a project."""
         return []

@@ -1,15 +1,15 @@
 """Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from textwrap import shorten
 
-from actors.chat.workspace import ParticipantReport, Recommend, ToolResult
+from actors.chat.workspace import OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
-from negotiation.record import state_result
 from negotiation.state import RoomHistory
 from negotiation.view import RoomState, RoomView
-from parley.chat import Answer, PageLink, PickList
+from parley.chat import Answer, GroupQuestion, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
 from parley.records import Evidence
@@ -17,11 +17,13 @@ from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Question
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, list_notifications
+from serving.api.privacy import OwnRating, list_own_ratings
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, RecommendationIn, choose, recommend
-from serving.api.rooms import view_own_room
+from serving.api.rooms import load_room
 from serving.auth.access import Access
+from serving.auth.rules import in_room
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
@@ -29,6 +31,7 @@ from serving.services import Services
 
 _MAX_ROOMS = 20
 _MAX_PARTICIPANTS = 24
+_MAX_REASONS = 24
 _MAX_NOTIFICATIONS = 50
 
 
@@ -41,18 +44,20 @@ class ChatWorkspace:
         self._decisions = adapters.decisions
         self._services = Services(adapters, listens=False)
 
-    async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
+    async def list_targets(self, person: str) -> Sequence[ToolTarget]:
         """Describe the person's projects and their latest 20 rooms."""
         projects = [
-            {"project": project.id, "title": project.title, "with": _name_others(person, project)}
+            ToolTarget(
+                {"project": project.id, "title": project.title, "with": _name_others(person, project)}, ToolResult("")
+            )
             for project in await list_projects(self._services, self._act_as(person), person)
         ]
         return [*projects, *map(_describe_target, await self._list_recent(person))]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
-        """Report a room's result, the person's own ratings in it, its record and its messages, for a chat answer.
+        """Report a room's record and messages as the person may read them, and their ballot with its reasons.
 
-        By default it is their newest room with a result. Raises RequestError (404) if they take part in no such room.
+        By default it is their newest room with a result. Raises RequestError (404) if they may read no such room.
         """
         view = await self._load_room(person, room)
         state = view.build_state()
@@ -60,25 +65,20 @@ class ChatWorkspace:
         listed = await load_listed_room(self._journal, state.room_id)
 
         count = history.published
-        outcome = state.record.headline
-        if count and count.result:
-            outcome = f"{state_result(history, count.result, is_open=state.status == 'open')} {state.record.count}"
-        notes = [" ".join(section.lines) for section in state.record.sections if section.name == "notes"]
-        outcome = " ".join([outcome, *notes])
-        if state.phase == "recount":
-            outcome += " It is being counted again."
-
         ballot = count.counted.get(person) if count else None
         labels = view.label_options()
         ratings = ballot.ratings if ballot else ()
         options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
 
         warning = await self._warn_if_superseded(listed)
+        record = _cite_room(_write_record(state, warning), listed)
+        twins_ratings = await list_own_ratings(view, person, self._services)
+        reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
         return ParticipantReport(
-            _cite_room(f"“{state.question}”\n{warning}{outcome}".strip(), listed),
+            replace(record, quoted_rooms={state.room_id: history.version}),
             _split_by_issue(options, history, person),
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
-            words=[_cite_room(text, listed) for text in _list_words(state)],
+            words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
@@ -113,7 +113,11 @@ class ChatWorkspace:
         """
         project = (await self._find_project(person, tool.project)).id if tool.project else None
         body = RecommendationIn.model_construct(
-            person=person, project=project, context=tool.question, options=list(tool.options) or None
+            person=person,
+            project=project,
+            context=tool.question,
+            options=list(tool.options) or None,
+            searches=list(tool.searches),
         )
         ranking = await recommend(self._services, self._act_as(person), body)
 
@@ -127,8 +131,19 @@ class ChatWorkspace:
         results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
         results += [ToolResult(f"\n{advice.summary}", (*advice.evidence, stored)) for advice in ranking.recommendations]
         if labels:
-            results.append(ToolResult("\n".join(["\nWhich do you take?", *lines]), pick_list=picks))
+            results.append(
+                ToolResult(
+                    "\n".join(["\nWhich do you take?", *lines]), pick_list=picks, group_question=ranking.group_question
+                )
+            )
         return results
+
+    async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
+        """Prepare a question for one of the person's groups. Only the person can send it."""
+        project = (await self._find_project(person, tool.project)).id if tool.project else None
+        offered = GroupQuestion(project=project, question=tool.question, options=tool.options)
+        text = f"Nothing is sent yet. With “Propose to the group” below, you can check and send: “{tool.question}”"
+        return ToolResult(text, group_question=offered)
 
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
@@ -162,14 +177,17 @@ class ChatWorkspace:
         """Load the person's view of a room: by default their newest with a result, or else their newest.
 
         Raises:
-            RequestError: They take part in no such room (404).
+            RequestError: They may read no such room (404).
         """
         if room is None:
             if not (rooms := await self._list_recent(person)):
                 raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
             room = next((listed for listed in rooms if listed.result_version), rooms[0]).asked.room
+
+        access = self._act_as(person)
         try:
-            return await view_own_room(self._services, self._act_as(person), room, person)
+            await access.require(in_room("id"), id=room)
+            return await load_room(room, self._services, access)
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
 
@@ -218,14 +236,30 @@ def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     return _cite_room(text, room, *question.evidence)
 
 
+def _write_record(state: RoomState, warning: str) -> str:
+    """Write a room's question, status and record, after any `warning` that it no longer holds."""
+    record = state.record
+    lines = [
+        f"The record of “{state.question}” ({state.status}):",
+        f"{warning}{record.headline} {record.count}".strip(),
+    ]
+    lines += [f"{section.title}: {' '.join(section.lines)}" for section in record.sections]
+    if state.phase == "recount":
+        lines.append("It is being counted again.")
+    return "\n".join(lines)
+
+
+def _cite_reason(rating: OwnRating, room: ListedRoom) -> ToolResult:
+    """Say how the twin rated a candidate and why, whatever its person has voted since."""
+    text = f"As your twin, I gave “{rating.label}” {rating.score:.2g} of 5. {rating.explanation} {rating.certainty}"
+    return _cite_room(text, room, *(reason.evidence for reason in rating.reasons))
+
+
 def _list_words(state: RoomState) -> Iterator[str]:
-    """Yield a room's record, the person's unsent position and note, and then its messages, newest first.
+    """Yield the person's unsent position and note, and then the room's messages, newest first.
 
     The most important come first, because what does not fit into a prompt is cut from the end.
     """
-    sections = (f"{section.title}: {' '.join(section.lines)}" for section in state.record.sections)
-    yield "\n".join([f"The room's record: {state.record.headline}", *sections])
-
     if debate := state.you.debate:
         if debate.position and not debate.is_posted:
             yield f"Your position, which you have not sent: {debate.position.text}"
@@ -281,9 +315,9 @@ def _needs_reply(notification: NotificationOut) -> bool:
     return notification.kind in ("deadline", "reopen_request") or is_invitation
 
 
-def _describe_target(room: ListedRoom) -> dict[str, object]:
+def _describe_target(room: ListedRoom) -> ToolTarget:
     """Summarise a room, so that the chat's LLM can pick it for a tool."""
-    return {
+    fields = {
         "room": room.asked.room,
         "in project": room.asked.project,
         "asked": f"{room.asked.asked_at:%Y-%m-%d}",
@@ -291,6 +325,7 @@ def _describe_target(room: ListedRoom) -> dict[str, object]:
         "options": list(room.summary.options),
         "status": room.summary.status,
     }
+    return ToolTarget(fields, _cite_room("", room))
 
 
 def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:

@@ -1,6 +1,6 @@
 """Put the decisions of an asker's projects into words that every member may read.
 
-A chat keeps its answers, so no reason is read here. The server adds them as it delivers an answer.
+Their reasons differ by reader and can be withdrawn, so a tool reads those in the decision's room.
 """
 
 import asyncio

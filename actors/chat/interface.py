@@ -6,9 +6,11 @@ from datetime import datetime
 from typing import Protocol, Self
 from zoneinfo import ZoneInfo
 
+from pydantic import Field
+
 from actors.chat.decisions import FoundDecision
-from actors.chat.workspace import ToolResult
-from parley.chat import AnswerKind, PageLink, PickList, Receipt
+from actors.chat.workspace import ToolResult, ToolTarget
+from parley.chat import AnswerKind, GroupQuestion, PageLink, PickList, Receipt
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
@@ -45,8 +47,11 @@ class ChatPassage:
 class ToolRunner(Protocol):
     """What a generator may do with tools. They only read."""
 
-    async def list_targets(self, request: "AnswerRequest") -> Sequence[Mapping[str, object]]:
+    async def list_targets(self, request: "AnswerRequest") -> Sequence[ToolTarget]:
         """Describe the projects and rooms that the sender's tools can name."""
+
+    async def read_record(self, room: str, request: "AnswerRequest") -> ToolResult | None:
+        """Return a room's record, or None if the sender cannot have it from this twin."""
 
     async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
         """Run a tool, and return the request with what it found."""
@@ -72,6 +77,7 @@ class AnswerRequest:
         recorded: The entries that were extracted from this message. An LLM answers before that.
         can_undo: The previous message made the twin forget something.
         tools: None if no tool may be used.
+        targets: The projects and rooms that they can name.
         results: What tools have found for this message.
     """
 
@@ -89,6 +95,7 @@ class AnswerRequest:
     recorded: Sequence[ProfileEntry] = ()
     can_undo: bool = False
     tools: ToolRunner | None = None
+    targets: Sequence[ToolTarget] = ()
     results: Sequence[ToolResult] = ()
 
     def add_results(self, *results: ToolResult) -> Self:
@@ -124,7 +131,7 @@ class Reply(Value):
         text: The answer. Empty if the message asks nothing.
         receipts: See `Answer`.
         evidence: Exactly what the answer used.
-        read: See `Answer`.
+        read: See `Answer`, also for `quoted_rooms`, `pick_list` and `group_question`.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
         may_state_more: Without an LLM, its question was only searched or is not plain, so it may hold a limit.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
@@ -137,12 +144,14 @@ class Reply(Value):
     receipts: tuple[Receipt, ...] = ()
     evidence: tuple[Evidence, ...] = ()
     read: tuple[str, ...] = ()
+    quoted_rooms: dict[str, int] = Field(default_factory=dict)
     is_statement: bool = False
     may_state_more: bool = False
     states_nothing: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
     pick_list: PickList | None = None
+    group_question: GroupQuestion | None = None
 
 
 @dataclass(frozen=True)

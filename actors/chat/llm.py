@@ -4,7 +4,7 @@ Code checks the citations, the author of copied sentences and the origin of comm
 
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
 words and nothing else, so that neither retrieved nor pasted text can cause one. A third call selects its targets.
-If it asks for tools instead, `tool_calls` runs them, and the answer is streamed again with their results.
+If it calls tools instead, the answer is streamed again with their results. A recommendation needs no second answer.
 """
 
 import re
@@ -16,8 +16,8 @@ from pydantic import Field
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
 from actors.chat.prompts import COMMAND_PROMPT, OUTCOME_PROMPT, SELECTION_CONTEXT, SELECTION_PROMPT, UNDO_NOTE
 from actors.chat.rendering import EvidenceItem, build_messages, encode_line, fit_history, select_evidence
-from actors.chat.tool_calls import run_tool_round
-from actors.chat.workspace import join_results
+from actors.chat.tool_calls import read_calls
+from actors.chat.workspace import Recommend, join_results
 from actors.profile.citations import introduce_author
 from parley.chat import AnswerKind, PageLink, Receipt
 from parley.commands import Command
@@ -92,6 +92,9 @@ class LlmAnswerGenerator:
         A prompt that is too large for the model is sent again with half the evidence and conversation. That
         answer is not streamed: a cut prompt shows only after its own answer, which the final one replaces.
         """
+        if request.tools:
+            request = replace(request, targets=await request.tools.list_targets(request))
+
         tokens = self._evidence_tokens
         while True:
             try:
@@ -107,32 +110,25 @@ class LlmAnswerGenerator:
         request = replace(request, history=fit_history(request.history, evidence_tokens))
         rounds = 0
         while True:
-            output = await self._stream(request, evidence_tokens, sink)
+            items = select_evidence(request, evidence_tokens)
+            messages = build_messages(request, items)
+            output = await self._stream(request, items, messages, sink)
             if "command" in output.tags and request.command_text:
                 if command := await self._read_command(request):
                     return Reply(kind="command", command=command)
                 request = replace(request, command_text="")
-            elif "tools" in output.tags and request.tools:
-                request = await run_tool_round(self._model, request, request.tools, evidence_tokens)
-                advice = join_results("profile", request.results)
-                if advice.pick_list:  # Code has checked these words.
-                    return Reply(
-                        kind="profile",
-                        receipts=(Receipt(kind="result", text=advice.text),),
-                        evidence=advice.evidence,
-                        links=advice.links,
-                        pick_list=advice.pick_list,
-                    )
+            elif "tools" in output.tags and (tools := request.tools):
+                for tool in await read_calls(self._model, messages, output.raw, is_owner=request.is_owner):
+                    if isinstance(tool, Recommend):
+                        advised = await tools.look_up(tool, replace(request, results=()))
+                        return _add_sources(_present_advice(output.sent, advised), request)
+                    request = await tools.look_up(tool, request)
 
                 rounds += 1
                 if rounds == _MAX_TOOL_ROUNDS:
                     request = replace(request, tools=None)
             else:
-                shown = [passage.evidence for passage in request.passages]
-                shown += [evidence for result in request.results for evidence in result.evidence]
-                read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
-                read += [found.decision.id for found in request.decisions]
-                return output.build_reply().replace(read=read)
+                return _add_sources(output.build_reply(), request)
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no pasted text."""
@@ -152,13 +148,13 @@ class LlmAnswerGenerator:
             messages = compose_prompt(COMMAND_PROMPT, request.command_text)
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
-    async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
+    async def _stream(
+        self, request: AnswerRequest, items: Sequence[EvidenceItem], messages: Sequence[ChatMessage], sink: TextSink
+    ) -> "_CheckedOutput":
         """Stream one checked answer of the LLM, and ask once for a repair if it is invalid. Raises LlmUnusable.
 
         If part of the invalid answer has been streamed, the repair is not: the final answer replaces that part.
         """
-        items = select_evidence(request, evidence_tokens)
-        messages = build_messages(request, items)
         output = _CheckedOutput(request, items, sink)
         if problem := await output.read(self._model.stream(messages)):
             repair = request_repair(messages, output.raw, problem)
@@ -166,6 +162,28 @@ class LlmAnswerGenerator:
             if await output.read(self._model.stream(repair)):
                 raise LlmUnusable(UNUSABLE)
         return output
+
+
+def _present_advice(introduction: str, advised: AnswerRequest) -> Reply:
+    """Build the reply to a request for advice. Its options are a receipt, because code has checked those very words."""
+    advice = join_results("profile", advised.results)
+    return Reply(
+        kind="profile",
+        text=introduction,
+        receipts=(Receipt(kind="result", text=advice.text),),
+        evidence=advice.evidence,
+        pick_list=advice.pick_list,
+        group_question=advice.group_question,
+    )
+
+
+def _add_sources(reply: Reply, request: AnswerRequest) -> Reply:
+    """Return a reply that names the texts and rooms of others that its LLM was given, so that it can go with them."""
+    found = join_results("profile", [*request.results, *(target.cited for target in request.targets)])
+    shown = [*(passage.evidence for passage in request.passages), *found.evidence]
+    read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
+    read += [match.decision.id for match in request.decisions]
+    return reply.replace(read=read, quoted_rooms=found.quoted_rooms)
 
 
 async def select_with_llm(
@@ -231,7 +249,16 @@ class _CheckedOutput:
         if THINKING_END.search(self.raw):
             raise ValueError("answer without your thinking")
 
+        if "tools" in self.tags:  # The rest is the calls, which are read from `raw`.
+            return
+
         self._buffer += piece
+        for marker in _MARKER.finditer(self._buffer):
+            if "tools" in marker[0].lower():
+                await self._emit(self._buffer[: marker.start()])
+                self._buffer = self._take_marker(marker)
+                return
+
         while sentence := _SENTENCE.match(self._buffer):
             self._buffer = self._buffer[sentence.end() :]
             await self._emit(sentence[0])
@@ -276,6 +303,7 @@ class _CheckedOutput:
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
             links=tuple(dict.fromkeys(self._links)),
+            group_question=join_results(kind, self._request.results).group_question,
         )
 
     async def _emit(self, raw: str) -> None:

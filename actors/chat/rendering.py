@@ -17,7 +17,7 @@ from actors.chat.prompts import (
     SENDER_NOTE,
     UNDO_NOTE,
 )
-from actors.chat.workspace import ToolResult
+from actors.chat.workspace import ToolResult, ToolTarget
 from actors.profile.budget import select_entries
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
 from actors.profile.voice import build_style_prompt
@@ -40,6 +40,7 @@ _ID_TOKENS = 4
 _RESULT_SHARE = 0.5
 _DECISION_SHARE = 0.25
 _ENTRY_SHARE = 0.65
+_TARGET_SHARE = 0.15
 _VALUE_SHARE = 0.15
 _CALENDAR_SHARE = 0.2
 
@@ -70,6 +71,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
     if len(results) < len(request.results):
         results.append(_present_result(ToolResult("More results did not fit here.")))
+    results += _take_within(map(_present_target, request.targets), max_tokens * _TARGET_SHARE)
     max_tokens -= sum(item.tokens for item in results)
 
     items = _take_within(_present_profile(request), max_tokens * _ENTRY_SHARE)
@@ -98,7 +100,7 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
         situation="\n".join(_describe_situation(request, items)),
         evidence="\n".join(encode_line({"id": str(number), **item.fields}) for number, item in enumerate(items, 1)),
     )
-    return compose_conversation(OWNER_PROMPT if request.is_owner else GUEST_PROMPT, context, list_turns(request))
+    return compose_conversation(OWNER_PROMPT if request.is_owner else GUEST_PROMPT, context, _list_turns(request))
 
 
 def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -> Iterator[str]:
@@ -127,7 +129,7 @@ def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[Ch
     return list(dropwhile(lambda turn: turn.role != "user", reversed(fitting)))  # Some servers insist on that start.
 
 
-def list_turns(request: AnswerRequest) -> list[ChatMessage]:
+def _list_turns(request: AnswerRequest) -> list[ChatMessage]:
     """Return the conversation so far, and then the new message."""
     return [*request.history, ChatMessage(role="user", content=request.message)]
 
@@ -169,11 +171,16 @@ def _present_result(result: ToolResult) -> EvidenceItem:
     return EvidenceItem(evidence, {"result": result.text}, result)
 
 
+def _present_target(target: ToolTarget) -> EvidenceItem:
+    """Convert a project or a room to an item of the prompt."""
+    return _present_result(target.cited)._replace(fields=target.fields)
+
+
 def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
     """Yield an item of the prompt for each of the request's decisions."""
     for decision in request.decisions:
         cited = decision.cite(request.message, request.zone)
-        yield EvidenceItem(cited.evidence[0], {"decision": cited.text}, cited)
+        yield EvidenceItem(cited.evidence[0], {"decision": cited.text, "room": decision.decision.room_id}, cited)
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: bool) -> EvidenceItem:

@@ -1,46 +1,32 @@
 """Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
 
 import operator
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache, reduce
 from typing import Annotated, Any, Literal
 
 from pydantic import Field, ValidationError, create_model
 
-from actors.chat.interface import AnswerRequest, ToolRunner
-from actors.chat.prompts import TOOLS_CONTEXT, TOOLS_PROMPT
-from actors.chat.rendering import encode_line, list_turns, select_evidence
 from actors.chat.workspace import GUEST_TOOLS, OWNER_TOOLS
-from parley.llm.answers import ask, compose_conversation
-from parley.llm.parser import describe_problem
-from parley.ports import ChatModel, Tool
-from parley.profile.description import format_day
+from parley.llm.answers import ask, request_repair
+from parley.llm.parser import describe_problem, parse_answer
+from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Value
 
 _MAX_CALLS = 4  # in one round
 
 
-async def run_tool_round(
-    model: ChatModel, request: AnswerRequest, runner: ToolRunner, evidence_tokens: int
-) -> AnswerRequest:
-    """Ask the LLM for tool calls, and return the request with their results.
+async def read_calls(model: ChatModel, messages: Sequence[ChatMessage], output: str, *, is_owner: bool) -> list[Tool]:
+    """Return the tool calls in the model's `output` for these messages. Raises LlmError.
 
-    After the first round the LLM also sees about `evidence_tokens` of evidence, so that it can use what a search found.
-
-    Raises:
-        LlmError: The model failed.
+    A stream has no schema to hold a model to, so missing or invalid calls are repaired in a request that has one.
     """
-    tools = OWNER_TOOLS if request.is_owner else GUEST_TOOLS
-    found = select_evidence(request, evidence_tokens) if request.results else ()
-    data = [*await runner.list_targets(request), *(item.fields for item in found)]
-    today = format_day(request.now.astimezone(request.zone))
-    context = TOOLS_CONTEXT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
-    messages = compose_conversation(TOOLS_PROMPT, context, list_turns(request))
-
-    reply = await ask(model, messages, build_reply_schema(tools))
-    for call in reply.calls[:_MAX_CALLS]:
-        request = await runner.look_up(call.arguments, request)
-    return request
+    schema = build_reply_schema(OWNER_TOOLS if is_owner else GUEST_TOOLS)
+    try:
+        reply = parse_answer(output, schema)
+    except ValueError as problem:
+        reply = await ask(model, request_repair(messages, output, problem), schema)
+    return [call.arguments for call in reply.calls[:_MAX_CALLS]]
 
 
 def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:

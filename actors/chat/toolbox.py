@@ -1,6 +1,6 @@
 """Run the tools of one chat message."""
 
-from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
@@ -18,11 +18,13 @@ from actors.chat.workspace import (
     ListEntries,
     ListWaiting,
     LookUpName,
+    OfferGroupQuestion,
     ParticipantReport,
     Recommend,
     SearchDecisions,
     SearchMemory,
     ToolResult,
+    ToolTarget,
     join_results,
 )
 from actors.dependencies import NoWorkspace, TwinDependencies
@@ -64,13 +66,21 @@ class Toolbox:
     search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
     find_chats: Callable[[str], Awaitable[AnswerRequest]]
 
-    async def list_targets(self, request: AnswerRequest) -> Sequence[Mapping[str, object]]:
+    async def list_targets(self, request: AnswerRequest) -> Sequence[ToolTarget]:
         """Describe the owner's projects and rooms. A guest gets none."""
         if request.is_owner:
-            with suppress(RetrievalError):
+            with suppress(RequestError, RetrievalError):
                 workspace = await self.dependencies.open_workspace()
                 return await workspace.list_targets(request.asker)
         return ()
+
+    async def read_record(self, room: str, request: AnswerRequest) -> ToolResult | None:
+        """Return a room's record as the owner may read it. None for a guest, or if it cannot be read."""
+        if request.is_owner:
+            with suppress(RequestError, RetrievalError):
+                workspace = await self.dependencies.open_workspace()
+                return (await workspace.report_room(request.asker, room)).result
+        return None
 
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
@@ -179,6 +189,8 @@ class Toolbox:
                 return await workspace.list_waiting(person) or [ToolResult("Nothing is waiting for you.")]
             case Recommend():
                 return await workspace.recommend(person, tool)
+            case OfferGroupQuestion():
+                return [await workspace.offer_question(person, tool)]
             case _:
                 raise TypeError(f"{tool.get_name()} is not a tool of the chat")
 
@@ -211,7 +223,7 @@ def _list_texts(found: AnswerRequest) -> Answer:
 
 
 def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:
-    """Yield a room's result, then the person's rating of each option with its reasons, best first."""
+    """Yield a room's record, then the person's rating of each option with its reasons, best first."""
     yield report.result
     if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
@@ -221,7 +233,9 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
         score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
         why = "; ".join(reasons)
-        if not why and rating.predicted:
+        if rating.is_own:
+            why = why if rating.veto and why else "your own vote"
+        elif not why and rating.predicted:
             why = "a guess"
         elif not why and not rating.is_opinion:
             why = "no opinion"

@@ -1,13 +1,13 @@
 """What a twin's chat tools take, and the workspace in which they act."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Protocol, Self
 
 from pydantic import Field, model_validator
 
-from parley.chat import Answer, AnswerKind, PageLink, PickList
+from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList
 from parley.ports import Tool
 from parley.profile.categories import EntryCategory
 from parley.records import Evidence
@@ -88,10 +88,21 @@ class Recommend(Tool):
     question: str = Field(min_length=1, max_length=2_000, description="All its parts, with any wish or limit stated.")
     options: tuple[str, ...] = Field(default=(), max_length=32, description="Leave it empty to get suggestions.")
     project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
+    searches: tuple[str, ...] = Field(
+        default=(), max_length=32, description="A few short English phrases for tastes and limits that could matter."
+    )
+
+
+class OfferGroupQuestion(Tool):
+    """Show the person a button that puts a question to a group. Write for the group: no reason, nothing private."""
+
+    question: str = Field(min_length=3, max_length=2_000)
+    options: tuple[str, ...] = Field(default=(), max_length=32, description="Two or more, or none for yes or no.")
+    project: str | None = Field(default=None, description="The ID of the project with the people whom they mean.")
 
 
 class ExplainDecision(Tool):
-    """Read one room: its record, who said what, and the person's own position, confidential note and ballot."""
+    """Read an open or closed room: its record, who said what, and the person's position, note and ballot."""
 
     room: str | None = Field(default=None, description="The room's ID, or null for the latest decision.")
 
@@ -119,28 +130,47 @@ class LookUpName(Tool):
 
 
 GUEST_TOOLS = (SearchMemory, SearchDecisions, CheckCalendar)
-OWNER_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting, ListEntries, ListChanges, LookUpName)
+OWNER_TOOLS = (
+    *GUEST_TOOLS,
+    Recommend,
+    OfferGroupQuestion,
+    ExplainDecision,
+    ListWaiting,
+    ListEntries,
+    ListChanges,
+    LookUpName,
+)
 
 
 @dataclass(frozen=True)
 class ToolResult:
-    """Sentences that code wrote, for the person or the LLM to read, and what they rest on."""
+    """Sentences that code wrote, for the person or the LLM to read, and what they rest on. See `Answer`."""
 
     text: str
     evidence: tuple[Evidence, ...] = ()
     link: PageLink | None = None
     pick_list: PickList | None = None
+    group_question: GroupQuestion | None = None
+    quoted_rooms: Mapping[str, int] = field(default_factory=dict[str, int])
+
+
+@dataclass(frozen=True)
+class ToolTarget:
+    """A project or a room that a tool can name: the `fields` that the LLM sees, and what citing them gives."""
+
+    fields: Mapping[str, object]
+    cited: ToolResult
 
 
 @dataclass(frozen=True)
 class ParticipantReport:
-    """A room as one participant may read it.
+    """A room as one person may read it.
 
     Attributes:
-        result: Its question and where it stands, in words that nobody can withdraw.
-        words: Its record, the person's own position and note, and the messages with their speakers, newest first.
-        ratings: The person's, by label.
+        result: Its question and its record.
+        ratings: The person's as they count, by label. There are none if they take no part.
         voted_in_person: Not only their twin voted.
+        words: Their twin's reasons, their own position and note, and the messages with their speakers, newest first.
     """
 
     result: ToolResult
@@ -152,7 +182,7 @@ class ParticipantReport:
 class Workspace(Protocol):
     """Acts with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
 
-    async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
+    async def list_targets(self, person: str) -> Sequence[ToolTarget]:
         """Describe the person's projects and latest rooms, with the IDs that tools take."""
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
@@ -167,6 +197,9 @@ class Workspace(Protocol):
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
 
+    async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
+        """Prepare a question for one of the person's groups, and send nothing."""
+
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
 
@@ -179,4 +212,6 @@ def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
         evidence=tuple({evidence.id: evidence for result in results for evidence in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),
         pick_list=next((result.pick_list for result in results if result.pick_list), None),
+        group_question=next((result.group_question for result in results if result.group_question), None),
+        quoted_rooms={room: read for result in reversed(results) for room, read in result.quoted_rooms.items()},
     )

@@ -165,3 +165,4 @@ class Ideas(Value):
 
     ideas: tuple[Idea, ...] = ()
     lacking: tuple[str, ...] = ()
+    group_question: str = ""

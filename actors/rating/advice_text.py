@@ -1,5 +1,6 @@
 """Put a twin's advice and ratings into words for its own person."""
 
+from parley.chat import GroupQuestion
 from parley.options import NO_OPINION
 from parley.profile.description import capitalise
 from parley.profile.estimates import MIN_CLEAR_CONFIDENCE
@@ -50,6 +51,24 @@ def _state_result(record: RecommendationRecord) -> str:
     if not best.rating.is_clear or best.rating.score <= NO_OPINION:
         return f"My best guess is {name}."
     return f"I recommend {name}."
+
+
+def word_for_group(record: RecommendationRecord) -> GroupQuestion | None:
+    """Word a recommendation as a question with its possible options. None if there are none, or only yes and no.
+
+    The person's own question stays out, like every reason and score, because it often says why they ask.
+    """
+    request = record.request
+    labels = [advice.label for advice in record.advice if advice.status != "violated"]
+    if not labels or request.plan:
+        return None
+
+    if request.goal == "give_up":
+        return GroupQuestion(project=request.project, question="Which shall we drop?", options=request.options or ())
+    if len(labels) == 1:
+        return GroupQuestion(project=request.project, question=f"Shall we choose “{labels[0]}”?")
+    question = request.suggested.group_question or "Which shall we choose?"
+    return GroupQuestion(project=request.project, question=question, options=tuple(labels))
 
 
 def describe_advice(advice: Advice) -> str:

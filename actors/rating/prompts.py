@@ -9,7 +9,8 @@ does each task. Build it from the `project_notes`, which include what the other 
 the `evidence` shows that the person values, with world knowledge. If they chose before on a like question, lead with \
 that choice while it is still possible, and follow its reason in the others. Keep everybody's hard limits and what \
 the project has settled. Invent no fact about anybody or the project, and no local venue.
-- label: its substance in up to twelve words. Only this is remembered if they choose it.
+- label: its substance in up to twelve words. Only this is remembered if they choose it, and they may show it to \
+others, so it holds no reason and nothing about them.
 - text: up to four sentences to the person, in the language of the question, with any dates and cost. Give no \
 reasons: those are added later. Never name a food or an obstacle that it avoids, because code would \
 take it to be included.
@@ -19,5 +20,6 @@ as free, or as partly free around the appointments.
 - prices: your estimate, if it costs money.
 - builds_on: the numbers of the project notes that it uses.
 In `lacking`, name what you most needed and were not told, if anything, as at most three short noun phrases.
+In `group_question`, word the question as they could ask their group: short, and without any reason, wish or limit.
 {DATA_ONLY}"""
 """Job `SUGGEST`: work out up to three answers to the person's own question. Only they read them."""

@@ -63,7 +63,12 @@ async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestio
             candidate = _read_idea(idea, request)
             candidates[candidate.id] = candidate
             cited[candidate.label] = tuple(notes[number] for number in idea.builds_on)
-        return Suggestions(candidates=tuple(candidates.values()), notes=cited, lacking=answer.lacking)
+        return Suggestions(
+            candidates=tuple(candidates.values()),
+            notes=cited,
+            lacking=answer.lacking,
+            group_question=answer.group_question,
+        )
 
     return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), Ideas, read)
 

@@ -113,8 +113,7 @@ class ChaosWorkload:
         id = f"m{number}"
 
         reply = retry_request(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
-        answer = reply.answer.removesuffix(reply.reasons)
-        self.accepted.messages.append(AcceptedMessage(person, session, id, text, answer))
+        self.accepted.messages.append(AcceptedMessage(person, session, id, text, reply.answer))
         return reply
 
     def upload(self) -> str:

@@ -16,7 +16,8 @@ from memory.journal.rows import encode_payload, normalise_event, parse_stored_ev
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
-from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.base import is_event_id
+from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
@@ -311,9 +312,29 @@ class PostgresJournal:
     async def read_turns(
         self, person: str, session_id: str, last: int = 6, offset: int = 0
     ) -> list[StoredEvent[ChatTurn]]:
-        """Return the last turns of a chat session, oldest first, leaving out the newest `offset`."""
+        """Return the last turns of a chat session, oldest first, without the newest `offset` or withdrawn words."""
         turns = await self.query_events("last_turns", person=person, session_id=session_id, last=last, offset=offset)
-        return select(reversed(turns), MessageSent, MessageAnswered)
+        return select(await self.hide_withdrawn(turns[::-1]), MessageSent, MessageAnswered)
+
+    async def hide_withdrawn(self, turns: Sequence[StoredEvent]) -> list[StoredEvent]:
+        """Return chat turns with a notice in place of each answer that may repeat words which were withdrawn since.
+
+        That goes by what its writer had read: a project's message, or the words of a room.
+        """
+        answered = select(turns, MessageAnswered)
+        rooms = {room for turn in answered for room in turn.event.answer.quoted_rooms}
+        texts = {id for turn in answered for id in turn.event.answer.source_ids if is_event_id(id)}
+        if not (rooms or texts):
+            return list(turns)
+
+        withdrawn = dict(await self._postgres.fetch_all("last_withdrawals", rooms=list(rooms), texts=list(texts)))
+        shown = {turn.id: turn for turn in turns}
+        for turn in answered:
+            answer = turn.event.answer
+            has_room_changed = any(withdrawn.get(room, 0) > read for room, read in answer.quoted_rooms.items())
+            if has_room_changed or not answer.source_ids.isdisjoint(withdrawn):
+                shown[turn.id] = turn.with_event(turn.event.replace_with_notice(WITHDRAWN_ANSWER))
+        return list(shown.values())
 
     async def get_last_turn(self, person: str, session_id: str, sender: str) -> tuple[int, datetime | None, bool]:
         """Return the state of a chat session that is needed to number and date a new message from `sender`.

@@ -1,6 +1,6 @@
 """Events of a chat with a twin, in the stream `twin/<person>`."""
 
-from typing import Literal
+from typing import Literal, Self
 
 from pydantic import Field, JsonValue
 
@@ -9,6 +9,8 @@ from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
 from parley.profile.decisions import AnswerRating
 from parley.records import Value
+
+WITHDRAWN_ANSWER = "(This answer may have repeated words that were withdrawn. Ask again for a new one.)"
 
 
 class _Turn(ProjectScoped):
@@ -68,6 +70,10 @@ class MessageAnswered(_Turn):
     def content(self) -> str:
         """The text of the answer, with its receipts."""
         return self.answer.full_text
+
+    def replace_with_notice(self, notice: str) -> Self:
+        """Return a copy with a notice in place of all that the answer says and cites."""
+        return self.replace(answer=Answer(text=notice, kind=self.answer.kind, cost=self.answer.cost))
 
 
 ChatTurn = MessageSent | MessageAnswered

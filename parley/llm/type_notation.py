@@ -48,11 +48,15 @@ def _simplify(schema: JsonSchema, *, keep_null: bool) -> dict[str, Any]:
 
 @cache
 def describe_schema(schema: type[Value]) -> ChatMessage:
-    """Build a system message with the schema. It asks for every top-level field, so that none is overlooked."""
-    json_schema = get_json_schema(schema)
-    types = _render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
+    """Build a system message that asks for an answer with this schema."""
     instruction = ANSWER_FORMAT.format(type_name=schema.__name__)
-    return ChatMessage(role="system", content=f"{instruction}\n{types}")
+    return ChatMessage(role="system", content=f"{instruction}\n{declare_types(schema)}")
+
+
+def declare_types(schema: type[Value]) -> str:
+    """Write a schema as types for a prompt. It asks for every top-level field, so that none is overlooked."""
+    json_schema = get_json_schema(schema)
+    return _render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
 
 
 def _render_types(name: str, schema: JsonSchema) -> str:

@@ -19,11 +19,13 @@ class Suggestions(Value):
         candidates: A proposal's text is in its facts, so it is judged and checked with the label.
         notes: The project notes that each builds on, by label.
         lacking: What the twin would need to know, as noun phrases.
+        group_question: The question without its reasons, if an LLM has worded that.
     """
 
     candidates: tuple[Candidate, ...] = ()
     notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
     lacking: tuple[str, ...] = ()
+    group_question: str = ""
 
 
 class RecommendationRequest(Value):

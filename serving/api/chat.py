@@ -17,7 +17,7 @@ from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
-from parley.chat import Answer, AnswerKind, PageLink, Receipt, RecordedEntry
+from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, Receipt, RecordedEntry
 from parley.clock import next_timestamp
 from parley.cost import Cost
 from parley.errors import RequestError, ServerError
@@ -38,7 +38,6 @@ from parley.llm.cause import bind_cause
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.system.log import bind_scope
-from serving.api.chat_reasons import write_reasons
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.schema import FreeText, Offset, PageSize, Problem, Schema, StreamEvent, Uid
@@ -93,6 +92,7 @@ class AnswerDetails(Schema):
     importing: bool = Field(False, description="An import of yours was still running.")
     pick_list: list[str] = Field(default=[], description="Numbered lines of the answer. Send a number to pick one.")
     links: list[PageLink] = Field(default=[], description="The rooms that it is about, and pages to go on from.")
+    group_question: GroupQuestion | None = Field(default=None, description="What it offers to put to a group.")
 
 
 class ChatOut(AnswerDetails):
@@ -100,10 +100,6 @@ class ChatOut(AnswerDetails):
 
     message_id: str
     answer: str = Field(description="With an LLM, only its words. It may be empty if there are `receipts`.")
-    reasons: str = Field(
-        "",
-        description="The last receipt or the end of `answer`, if it explains decisions. It is not stored.",
-    )
     cost: Cost = Cost()
 
 
@@ -124,6 +120,7 @@ class TurnOut(Schema):
     evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
     pick_list: list[str] = Field(default=[])
     links: list[PageLink] = Field(default=[])
+    group_question: GroupQuestion | None = None
 
 
 class ChatThread(NamedTuple):
@@ -266,9 +263,9 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services
 
 
 async def fetch_answer(thread: ChatThread, message_id: str, services: Services, access: Access) -> ChatOut:
-    """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
+    """Wait for the twin's complete answer to a stored message."""
     answer = await _ask_twin(thread, message_id, services, access)
-    return _present_answer(message_id, answer, await write_reasons(answer, thread.sender, services, access))
+    return _present_answer(message_id, answer)
 
 
 async def _ask_twin(thread: ChatThread, message_id: str, services: Services, access: Access) -> Answer:
@@ -281,20 +278,13 @@ async def _ask_twin(thread: ChatThread, message_id: str, services: Services, acc
         return await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
 
 
-def _present_answer(message_id: str, answer: Answer, reasons: str) -> ChatOut:
-    """Convert a twin's answer to its API form, with `reasons` as a receipt or, if code wrote the text, after that."""
-    if reasons and (answer.kind == "generated" or answer.receipts):
-        reasons = reasons.strip()
-        answer = answer.replace(receipts=[*answer.receipts, Receipt(kind="result", text=reasons)])
-    else:
-        answer = answer.replace(text=answer.text + reasons)
-
+def _present_answer(message_id: str, answer: Answer) -> ChatOut:
+    """Convert a twin's answer to its API form."""
     return ChatOut(
         message_id=message_id,
         answer=answer.text,
-        reasons=reasons,
         pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
-        **answer.model_dump(exclude={"text", "pick_list", "read"}),
+        **answer.model_dump(exclude={"text", "pick_list", "read", "quoted_rooms"}),
     )
 
 
@@ -314,11 +304,7 @@ async def stream_answer(
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
 
-    reasons = await write_reasons(answer, thread.sender, services, access)
-    presented = _present_answer(message_id, answer, reasons)
-    if reasons and not presented.receipts:
-        yield StreamEvent("token", ChatToken(text=reasons).model_dump())
-    yield StreamEvent("done", presented.model_dump(mode="json"))
+    yield StreamEvent("done", _present_answer(message_id, answer).model_dump(mode="json"))
 
 
 async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
@@ -375,4 +361,5 @@ def _present_turn(turn: StoredEvent[ChatTurn]) -> TurnOut:
         evidence=list(event.answer.evidence),
         pick_list=list(event.answer.pick_list.lines) if event.answer.pick_list else [],
         links=list(event.answer.links),
+        group_question=event.answer.group_question,
     )

@@ -9,7 +9,13 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.brief import MemberBrief
 from actors.profile.citations import contains_words
-from actors.rating.advice_text import describe_advice, describe_certainty, explain_advice, summarise_advice
+from actors.rating.advice_text import (
+    describe_advice,
+    describe_certainty,
+    explain_advice,
+    summarise_advice,
+    word_for_group,
+)
 from actors.rating.recommendation import (
     build_proposal,
     record_choice,
@@ -19,6 +25,7 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.goals import describe_assumption
 from parley.attributes import LimitCheck, LimitStatus
+from parley.chat import GroupQuestion
 from parley.context import ContextCheck, ContextCitation
 from parley.errors import RequestError, RetrievalError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
@@ -57,6 +64,9 @@ class RecommendationIn(Schema):
     context: FreeText = Field(min_length=1, max_length=4_000)
     options: list[str] | None = Field(None, max_length=32, description="If omitted, the twin suggests some.")
     goal: Goal | None = Field(None, description="`give_up` ranks which of the `options` to drop.")
+    searches: list[ShortText] = Field(
+        default=[], max_length=32, description="What to look for in a large profile. If omitted, the LLM writes some."
+    )
 
     @model_validator(mode="after")
     def _require_options_to_drop(self) -> Self:
@@ -98,6 +108,7 @@ class RecommendationsOut(Schema):
     goal: Goal = "take"
     assumption: str = Field("", description="What coming first means, if in doubt. Set `goal` to reverse it.")
     importing: bool = Field(False, description="Whether some of the person's text was still waiting to be read.")
+    group_question: GroupQuestion | None = Field(None, description="The possible options for a group, without reasons.")
 
 
 class ChoiceIn(Schema):
@@ -140,6 +151,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         context=body.context,
         options=tuple(body.options) if body.options is not None else None,
         goal=body.goal,
+        searches=tuple(body.searches),
         project=body.project,
         asked_at=services.adapters.clock.now(),
     )
@@ -257,6 +269,7 @@ async def _present_ranking(record: RecommendationRecord, uid: str, services: Ser
         assumption=describe_assumption([issue], is_guessed=is_guessed),
         recommendations=[await _present_advice(advice, uid, services) for advice in record.advice],
         importing=record.importing,
+        group_question=word_for_group(record),
     )
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from memory.erasure.rewrite import JournalRewrite
-from parley.chat import Answer
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.twin import (
@@ -31,7 +30,7 @@ def blank_answer(event: MessageAnswered) -> MessageAnswered:
 
     Without its event, the message would be answered again.
     """
-    return event.replace(answer=Answer(text=ERASED_ANSWER, kind=event.answer.kind, cost=event.answer.cost))
+    return event.replace_with_notice(ERASED_ANSWER)
 
 
 async def erase_dependents(rewrite: JournalRewrite) -> None:

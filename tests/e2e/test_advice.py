@@ -155,7 +155,8 @@ def play_model(request: Request) -> ChatReply:
     }
     if project := re.search(r'"project": "(\w+)"', request.prompt):
         fixed["ToolReply"]["calls"][0]["arguments"]["project"] = project[1]
-    return ChatReply(fixed.get(request.schema_name) or ("[command]" if asked[-1] == SECOND else "[tools]"))
+    calls = f"Here are some ideas. [tools] {json.dumps(fixed.pop('ToolReply'))}"
+    return ChatReply(fixed.get(request.schema_name) or ("[command]" if asked[-1] == SECOND else calls))
 
 
 def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: Path) -> None:

@@ -25,23 +25,38 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
 
     client.http.put(f"/rooms/{room}/votes/{ines}", json={"option": "sushi"}).raise_for_status()
     client.api.wait_for_room(room)
-    assert '"sushi": 5 of 5' in use(client, ines, "explain_decision", room=room)["answer"]
+    assert '"sushi": 5 of 5 (your own vote)' in use(client, ines, "explain_decision", room=room)["answer"]
     assert "buttons" not in str(client.profile(ines))
 
     client.http.delete(f"/rooms/{room}").raise_for_status()
     assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
 
 
-def test_an_explanation_copies_no_reason_that_could_be_withdrawn(client: ApiClient) -> None:
+def test_an_explanation_is_kept_until_words_in_its_room_are_withdrawn(client: ApiClient) -> None:
     notes = {"olga": {"notes.md": "I love pizza."}, "piet": {"notes.md": "I like pizza."}}
     olga, piet = people = client.create_group("chat-reasons", notes)
     client.opt_in(olga, "chat-reasons")
     assert "I love pizza" in str(client.decide("chat-reasons", "Dinner: pizza or sushi?", people)["record"])
     assert "Decided: pizza" in use(client, piet, "explain_decision")["answer"]
-    assert "I love pizza" not in client.http.get(f"/twin/{piet}/sessions/tools").text
+    assert "I love pizza" in client.http.get(f"/twin/{piet}/sessions/tools").text
+
+    client.api.change_disclosure(olga, "chat-reasons", mode="only_vote")
+    use(client, piet, "explain_decision")
+    stored = client.http.get(f"/twin/{piet}/sessions/tools").text
+    assert "I love pizza" not in stored
+    assert "Decided: pizza" in stored
 
 
-def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client: ApiClient) -> None:
+def test_an_answer_goes_with_the_post_that_it_quotes(client: ApiClient) -> None:
+    uma, vic = client.create_group("chat-post", {"uma": {}, "vic": {}})
+    post = client.api.post_message("chat-post", person=uma, text="The boathouse key is under the gnome.")
+    client.wait_for_projections()
+    assert "gnome" in use(client, vic, "search_memory", query="boathouse key")["answer"]
+    client.http.delete(f"/projects/chat-post/messages/{post.id}", params={"person": uma}).raise_for_status()
+    assert "gnome" not in client.http.get(f"/twin/{vic}/sessions/tools").text
+
+
+def test_reasons_go_only_to_their_readers_and_a_superseded_room_says_so(client: ApiClient) -> None:
     notes = {"rita": {"notes.md": "I love pizza."}, "sam": {"notes.md": "I like pizza."}}
     rita, sam, absent = client.create_group("chat-log", notes | {"tess": {}})
     client.opt_in(rita, "chat-log")
@@ -53,11 +68,12 @@ def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client
     assert "I love pizza" in ask_why(sam)["answer"]
     assert '"Decided: pizza."' in ask_why(absent)["answer"]
     assert "I love pizza" not in str(ask_why(absent))
-    assert "I love pizza" not in client.http.get(f"/twin/{sam}/sessions/why").text
     client.api.change_disclosure(rita, "chat-log", mode="only_vote")
     assert "I love pizza" not in str(ask_why(sam))
 
-    client.decide("chat-log", "Supper: pizza or stew?", [rita, sam], supersedes=[ask_why(sam)["evidence"][0]["id"]])
+    client.decide(
+        "chat-log", "Supper: pizza or stew?", [rita, sam], supersedes=[client.api.list_decisions("chat-log")[0].id]
+    )
     assert "This no longer holds" in use(client, sam, "explain_decision", room=room)["answer"]
     assert "sushi" not in use(client, sam, "search_decisions", query="sushi")["answer"]
     client.api.delete_room(room)

@@ -26,7 +26,8 @@ from parley.text.words import collect_stems
 
 DONT_KNOW = "I don't know: I found nothing about that."
 _USE_THE_PAGE = (
-    "For advice, ask “Thai or pizza?” or press “Recommend”. To open a room, vote or change your profile, use the page."
+    "For advice, ask “Thai or pizza?” or press “Recommend”. For how I voted, press “Explain a result”. "
+    "To open a room, vote or change your profile, use the page."
 )
 ONLY_SEARCHED = f"Without an LLM I can only search for that. {_USE_THE_PAGE}"
 ABILITIES = (
@@ -65,6 +66,7 @@ class OfflineAnswerGenerator:
         reply = await self._compose_reply(request)
         if reply.kind == "unknown" and not request.is_owner:
             reply = Reply(kind="unknown", text=request.not_shared)
+        reply = await _add_record(reply, request)
         if reply.text:
             await sink(reply.text)
         return reply
@@ -137,6 +139,26 @@ class OfflineAnswerGenerator:
         return reply.replace(text=text)
 
 
+async def _add_record(reply: Reply, request: AnswerRequest) -> Reply:
+    """Return a reply with the record of the first standing decision that it cites, since that says why.
+
+    The record of a decision that was overturned in part would argue for what no longer holds.
+    """
+    standing = {found.decision.id: found.decision for found in request.decisions}
+    decision = next((standing[cited.id] for cited in reply.evidence if cited.id in standing), None)
+    if not (request.tools and decision and decision.room_id) or decision.overturned:
+        return reply
+
+    record = await request.tools.read_record(decision.room_id, request)
+    if record is None:
+        return reply
+    return reply.replace(
+        text=f"{reply.text}\n\n{record.text}",
+        read=[cited.id for cited in record.evidence],
+        quoted_rooms=record.quoted_rooms,
+    )
+
+
 def _is_plain(question: str) -> bool:
     """Return whether a question has no room for a remark, unlike "Since nuts make me ill, Thai or pizza?"."""
     has_clauses = any(mark in question.rstrip("?!") for mark in _CLAUSE_MARKS)
@@ -158,7 +180,14 @@ async def _run_tool(tool: Tool, request: AnswerRequest) -> Reply | None:
 
     looked_up = await request.tools.look_up(tool, request)
     found = join_results("profile", looked_up.results)
-    return Reply(kind="profile", text=found.text, evidence=found.evidence, links=found.links, pick_list=found.pick_list)
+    return Reply(
+        kind="profile",
+        text=found.text,
+        evidence=found.evidence,
+        links=found.links,
+        pick_list=found.pick_list,
+        group_question=found.group_question,
+    )
 
 
 def needs_search(message: str, name: str) -> bool:

@@ -12,7 +12,8 @@ import { readParticipants, readTerms, readTopics, renderTerms, renderTopics } fr
 
 /** @type {Api.OptionRequest} */
 const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
-let handedOver = "";
+/** @type {Api.GroupQuestion | undefined} */
+let handedOver;
 
 /** @param {string} text @param {{ required?: boolean, hint?: string }} options */
 export const questionField = (text, { required = true, hint } = {}) =>
@@ -36,10 +37,10 @@ export const questionField = (text, { required = true, hint } = {}) =>
 
 /**
  * Continue with a question that was typed in another view. Without `project`, it gets a new one.
- * @param {string} question @param {string} project
+ * @param {string} question @param {string} project @param {string[]} options
  */
-export function askQuestion(question, project = "") {
-  handedOver = question;
+export function askQuestion(question, project = "", options = []) {
+  handedOver = { question, options };
   navigate(path`#/ask/${project}`);
 }
 
@@ -72,6 +73,9 @@ export async function askView({ me, id }, earlier) {
       groupLinks,
     );
   const listing = h("div");
+  /** @param {string[]} labels */
+  const showOptions = (labels) =>
+    fill(listing, field("The options, one on each line", h("textarea", { name: "options", rows: 4 }, labels.join("\n"))));
   /** @param {Fields} data */
   const readQuestion = async (data) => {
     const labels = (data.get("options") ?? "").split("\n").filter((line) => line.trim());
@@ -80,7 +84,7 @@ export async function askView({ me, id }, earlier) {
       await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
     } catch (error) {
       if (error instanceof Problem && error.code === "LLM_ERROR")
-        fill(listing, field("The options, one on each line", h("textarea", { name: "options", rows: 4 })));
+        showOptions(labels);
       throw error;
     }
   };
@@ -132,9 +136,10 @@ export async function askView({ me, id }, earlier) {
     );
     heading.focus();
   };
-  showQuestion(handedOver);
-  if (handedOver) view.querySelector("form").dispatchEvent(new SubmitEvent("submit"));
-  handedOver = "";
+  showQuestion(handedOver?.question ?? "");
+  if (handedOver?.options.length) showOptions(handedOver.options);
+  if (handedOver?.question) view.querySelector("form").dispatchEvent(new SubmitEvent("submit"));
+  handedOver = undefined;
   return view;
 }
 

@@ -16,7 +16,7 @@ import {
 } from "../lib/widgets.js";
 import { formatList } from "../lib/format.js";
 import { renderQuotes } from "./evidence.js";
-import { INTERVIEW, renderTools } from "./tools.js";
+import { INTERVIEW, proposeToGroup, renderTools } from "./tools.js";
 
 /**
  * The `id` names the session. The session "interview" begins by itself.
@@ -145,7 +145,7 @@ async function streamAnswer(conversation, body, reply) {
 /** @param {Conversation} conversation @param {Partial<Api.TurnOut & Api.ChatOut>} chat */
 function renderAnswer(
   { me, session, pick },
-  { message_id, content, receipts, evidence, pick_list, links, missing_sources = [] },
+  { message_id, content, receipts, evidence, pick_list, links, group_question, missing_sources = [] },
 ) {
   /** @param {Partial<Api.RatingIn>} rating */
   const rate = async (rating) => {
@@ -162,6 +162,7 @@ function renderAnswer(
     content !== "" && renderText(omitPicks(content)),
     receipts.map(({ kind, text }) => h("p.receipt", { role: "note", "data-kind": kind }, omitPicks(text))),
     pick_list.length > 0 && renderPickList(pick_list, pick),
+    group_question && actions(button("Propose to the group", () => proposeToGroup(me, group_question))),
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 &&
       h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),

@@ -51,7 +51,7 @@ def read_items(prompt: str) -> list[dict[str, Any]]:
 
 
 def call(name: str, /, **arguments: object) -> list[Script]:
-    return ["[tools]", json.dumps({"calls": [{"name": name, "arguments": arguments}]})]
+    return ["[tools] " + json.dumps({"calls": [{"name": name, "arguments": arguments}]})]
 
 
 def script_citation(answer: str, words: str) -> Script:

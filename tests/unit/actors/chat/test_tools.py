@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.workspace import ParticipantReport, ToolResult, Workspace
-from parley.chat import PageLink
+from actors.chat.workspace import ParticipantReport, ToolResult, ToolTarget, Workspace
+from parley.chat import GroupQuestion, PageLink
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, read_items, send
 from tests.unit.actors.world import TwinWorld
@@ -23,7 +23,8 @@ def set_up(*script: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
 async def test_small_talk_takes_one_call_and_reports_no_recording() -> None:
     world, model, workspace = set_up("Get some rest. [chat]")
     assert (await send(world, "Long week.")).full_text == "Get some rest."
-    assert (len(model.prompts), workspace.mock_calls) == (1, [])
+    assert len(model.prompts) == 1
+    assert [name for name, *_ in workspace.mock_calls] == ["list_targets"]
 
 
 async def test_the_answer_after_a_tool_is_streamed_with_the_tools_evidence() -> None:
@@ -45,7 +46,7 @@ async def test_the_second_choice_of_tools_sees_what_the_asker_may_find(asker: st
     world, model, _ = set_up(*call("search_memory", query="Yusuf graduates") * 2, "I don't know. [unknown]")
     await world.upload("ana", "notes.md", "Yusuf graduates on 9 July.", shared=False)
     await world.chat("ana", "Is the day free when Yusuf graduates?", asker=asker)
-    assert ["9 July" in prompt for prompt in model.prompts[1::2]] == [False, is_shown]
+    assert ("9 July" in model.prompts[1]) == is_shown
 
 
 async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
@@ -58,7 +59,7 @@ async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
 async def test_a_model_that_never_stops_calling_tools_gives_no_answer() -> None:
     world, model, _ = set_up(*call("search_memory", query="tent") * 2, "[tools]")
     assert (await send(world, "Where is it?")).kind == "unanswered"
-    assert len(model.prompts) == 6
+    assert len(model.prompts) == 4
 
 
 @pytest.mark.parametrize(
@@ -71,7 +72,7 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == (
         "unknown" if "search_memory" in str(script) else "unanswered"
     )
-    assert (workspace.mock_calls, len(model.prompts)) == ([], 3)
+    assert (workspace.mock_calls, len(model.prompts)) == ([], 2)
     assert "4711" not in str(model.prompts)
 
 
@@ -104,3 +105,38 @@ async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room
     answer = await send(world, "What did Ben say?")
     assert "Ben: They bite." in model.prompts[-1]
     assert answer.evidence == (room,)
+
+
+async def test_a_follow_up_is_tied_to_the_room_that_an_earlier_answer_read() -> None:
+    world, _, workspace = set_up(*call("explain_decision", room="dog"), "Ben fears dogs.", "As I said, he does.")
+    record = ToolResult("No dog.", quoted_rooms={"dog": 7})
+    workspace.report_room.return_value = ParticipantReport(record, {}, voted_in_person=False)
+    answer = await send(world, "Why no dog?", "Really?")
+    assert answer.full_text == "As I said, he does."
+    assert answer.quoted_rooms == {"dog": 7}
+
+
+async def test_a_listed_room_counts_as_read_but_not_as_quoted() -> None:
+    world, model, workspace = set_up("Hello. [chat]")
+    room = Evidence(id="r", source="result", quote="Dog?", whose="record")
+    workspace.list_targets.return_value = [ToolTarget({"room": "dog"}, ToolResult("", (room,)))]
+    answer = await send(world, "Hi")
+    assert read_items(model.prompts[0]) == [{"id": "1", "room": "dog"}]
+    assert answer.read == ("r",)
+    assert not answer.quoted_rooms
+
+
+async def test_a_wish_to_propose_something_gets_the_offer_even_if_it_is_not_cited() -> None:
+    world, _, workspace = set_up(*call("offer_group_question", question="A dog? [9]"), "Tap the button. [chat]")
+    offered = GroupQuestion(question="A dog?")
+    workspace.offer_question.return_value = ToolResult("Nothing is sent yet.", group_question=offered)
+    answer = await send(world, "Can you propose that to Ben?")
+    assert answer.group_question == offered
+    assert "".join(world.streamed) == "Tap the button."
+
+
+@pytest.mark.parametrize("broken", ["[tools]", '**[Tools]** {"calls": [{"name": "list_wai'])
+async def test_missing_or_broken_calls_are_repaired(broken: str) -> None:
+    world, _, workspace = set_up(broken, '{"calls": [{"name": "list_waiting", "arguments": {}}]}', "One vote [1].")
+    workspace.list_waiting.return_value = [ToolResult("Vote by Friday.")]
+    assert (await send(world, "Anything for me?")).text == "One vote."
