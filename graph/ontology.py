@@ -183,7 +183,7 @@ def vote(
         person: The voter's ID.
         proposal_id: The proposal voted on.
         number: Tells the person's ballots on this proposal apart.
-        choice: The ID of the preferred option, or empty for none.
+        choice: The ID of the preferred option, or empty for none or a tie.
         confidence: The probability that the person is on the side that the scores say. 0 without scores.
         scores: Pairs of option ID and score from 0 to 5, stored as two parallel lists.
     """

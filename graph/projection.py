@@ -30,7 +30,7 @@ from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.records import Attribute, Entity, Fact
-from parley.rooms.ballots import CountedBallot
+from parley.rooms.ballots import CastBy, CountedBallot
 from parley.rooms.question import RoomQuestion
 from parley.text.quotation import escape_label
 
@@ -65,6 +65,14 @@ _VERBS = {
 }
 """Each relation's verb for non-negative and for negative polarity."""
 
+_BALLOT_TEXTS: dict[CastBy, str] = {
+    "twin": "{name}'s twin, not {name} in person, favoured {options}",
+    "person": "{name} voted for {options}",
+    "agreement": "{name} agreed to {options}",
+    "both": "{name} answered in part, and with their twin's ratings that favoured {options}",
+}
+
+_MAX_TIED_LABELS = 3
 _MAX_QUESTION_CHARS = 200
 _HARD_LIMIT_PRECEDENCE = 1 << 40  # above any offset into a document
 
@@ -395,9 +403,9 @@ def _build_vote_facts(
     ballot = stored.event.ballot
     proposal_id = asked.id
     node = _build_vote_node(ballot, proposal_id, stored.version)
-    choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     voter = _build_twin_node(ballot.person, names)
     group = project_group(asked.project)
+    question = escape_label(asked.question[:_MAX_QUESTION_CHARS])
     evidence = str(stored.id)
 
     voted = Fact(
@@ -405,12 +413,12 @@ def _build_vote_facts(
         source=voter,
         relation=Relation.VOTED,
         target=node,
-        text=f"{voter.name} voted for {escape_label(choice)} on: {escape_label(asked.question[:_MAX_QUESTION_CHARS])}",
+        text=f"{_describe_ballot(voter.name, ballot, labels)} on: {question}",
         slot=proposal_id,
         valid_at=stored.occurred_at,
         invalid_at=None if ballot.ratings else stored.occurred_at,  # it then only ends their last vote
         evidence_id=evidence,
-        attributes={"choice": ballot.choice, "predicted": ballot.predicted},
+        attributes={"choice": ballot.choice, "predicted": ballot.predicted, "cast_by": ballot.cast_by},
     )
 
     on = Fact(
@@ -423,6 +431,18 @@ def _build_vote_facts(
         evidence_id=evidence,
     )
     return [voted, on]
+
+
+def _describe_ballot(name: str, ballot: CountedBallot, labels: Mapping[str, str]) -> str:
+    """Say who favoured what in a ballot. A tie stays a tie."""
+    favoured = [escape_label(labels.get(rating.option, rating.option)) for rating in ballot.favourites]
+    if len(favoured) > _MAX_TIED_LABELS:
+        options = f"{len(favoured)} options equally"
+    elif len(favoured) > 1:
+        options = f"{' and '.join(favoured)} equally"
+    else:
+        options = favoured[0] if favoured else "none of the options"
+    return _BALLOT_TEXTS[ballot.cast_by].format(name=name, options=options)
 
 
 def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> Entity:

@@ -19,7 +19,7 @@ from parley.ports import ChatMessage
 from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
-from parley.records import Evidence
+from parley.records import Evidence, Fact
 from parley.text.quotation import split_quotable
 from parley.text.words import normalise_text, split_words
 
@@ -113,9 +113,15 @@ class _View:
         for fact in found.facts:
             if fact.relation == Relation.VOTED and not (self._is_owner and fact.source.key == self._fold.person):
                 continue  # other people's votes are read in their room, under their disclosure settings
+            if fact.relation == Relation.VOTED and "cast_by" not in fact.attributes:
+                continue  # Until a rebuild, a graph of 0.3.0 calls a twin's ballot its person's vote.
             if not self._is_withheld(str(fact.attributes.get("quote", ""))):
                 yield Evidence(
-                    id=fact.evidence_id, source="graph", quote=fact.text, whose="record", valid_from=fact.valid_at
+                    id=fact.evidence_id,
+                    source="graph",
+                    quote=_write_fact(fact),
+                    whose="record",
+                    valid_from=fact.valid_at,
                 )
 
     def _select_profile(self, profile: Profile) -> Profile:
@@ -168,6 +174,13 @@ class _View:
     def _is_withheld(self, text: str) -> bool:
         """Return whether a text has a sentence that the sender may not see."""
         return remove_withheld(text, self._withheld) != text
+
+
+def _write_fact(fact: Fact) -> str:
+    """Return a fact's text. A vote that the graph has invalidated says so."""
+    if fact.relation == Relation.VOTED and fact.invalid_at:
+        return f"An earlier ballot, which no longer counts: {fact.text}"
+    return fact.text
 
 
 def _write_turn(turn: ChatTurn) -> str:

@@ -17,6 +17,8 @@ USUAL_STRENGTH = 0.8
 
 VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
+_MAX_TIED_LABELS = 3
+
 
 class RatedOption(Value):
     """An option with the person's `score` and the score that their twin `expected`, both 0-5."""
@@ -97,7 +99,10 @@ class OwnChoice(Value):
             return f'"{label}" is {"" if self.polarity > 0 else "not "}possible for me.'
 
         verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
-        return f'I {verb} "{label}" for "{_fit_for_quoting(self.question)}". {self.why}'.strip()
+        tied = [f'"{_fit_for_quoting(option.label)}"' for option in self.options if option.score == self.best.score]
+        if len(tied) > _MAX_TIED_LABELS:
+            tied[_MAX_TIED_LABELS:] = [f"{len(tied) - _MAX_TIED_LABELS} more"]
+        return f'I {verb} {" and ".join(tied)} for "{_fit_for_quoting(self.question)}". {self.why}'.strip()
 
 
 def _fit_for_quoting(text: str) -> str:

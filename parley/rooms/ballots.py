@@ -318,28 +318,55 @@ class Ballot(Value):
         return {(group.issue, rating.option): rating for group in self.ratings for rating in group.ratings}
 
 
+CastBy = Literal["twin", "person", "agreement", "both"]
+"""A twin's ballot, a person's own vote, their agreement to what led, or their input with the twin's for the rest."""
+
+
 class CountedBallot(Value):
     """One person's ratings on whole options, which the room derives from their twin's ballot and their own vote.
 
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote, agreement or answer.
+        agreed: The IDs of the options to which the person has agreed.
     """
 
     person: PersonId
     ratings: tuple[Rating, ...]
     predicted: bool = False
     own: bool = False
+    agreed: tuple[str, ...] = ()
 
     def find_rating(self, option: str) -> Rating | None:
         """Return the rating on the option with this ID, or None if there is none."""
         return next((rating for rating in self.ratings if rating.option == option), None)
 
     @property
+    def favourites(self) -> list[Rating]:
+        """The ratings of what the person agreed to, or else the best ones that are in favour. None has a veto.
+
+        Among equals, those that the person gave displace their twin's.
+        """
+        liked = [rating for rating in self.ratings if rating.veto is None and rating.score > NO_OPINION]
+        top_score = max((rating.score for rating in liked), default=0)
+        best = [rating for rating in liked if rating.score == top_score]
+        agreed = [rating for rating in liked if rating.option in self.agreed]
+        return agreed or [rating for rating in best if rating.is_own] or best
+
+    @property
     def choice(self) -> str:
-        """The ID of the best option without a veto (lowest ID on a tie), or "" if all are vetoed."""
-        allowed = [rating for rating in self.ratings if rating.veto is None]
-        return min(allowed, key=lambda rating: (-rating.score, rating.option)).option if allowed else ""
+        """The ID of the one favourite option, or "" if there is none or a tie."""
+        return self.favourites[0].option if len(self.favourites) == 1 else ""
+
+    @property
+    def cast_by(self) -> CastBy:
+        """Who is behind the favourites or, if there are none, behind the ratings."""
+        decisive = self.favourites or self.ratings
+        if any(rating.option in self.agreed for rating in self.favourites):
+            return "agreement"
+        if self.own and all(rating.is_own for rating in decisive):
+            return "person"
+        return "both" if self.own else "twin"
 
 
 class Absence(Value):

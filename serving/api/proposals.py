@@ -37,7 +37,8 @@ class VoteOut(Schema):
     """A vote as stored in the graph, with its period of validity."""
 
     person: PersonId
-    choice: str
+    cast_by: str | None = Field(description="`twin`, `person`, `agreement` or `both`. Null in a graph of 0.3.0.")
+    choice: str = Field(description="The ID of the favourite option. Empty if there is none, or a tie.")
     label: str
     confidence: float
     scores: dict[str, float]
@@ -132,8 +133,9 @@ def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
 
     return VoteOut(
         person=fact.source.key,
+        cast_by=str(fact.attributes.get("cast_by", "")) or None,
         choice=choice,
-        label=labels.get(choice, "none of the options"),
+        label=labels.get(choice, "no single favourite"),
         confidence=float(str(attributes.get("confidence", 0.0))),
         scores={str(id): float(str(score)) for id, score in zip(ids, points, strict=True)},
         valid_from=fact.valid_at,

@@ -64,8 +64,8 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
 
     [decision] = await ask(harness, "Who decided on the film?", "participants: Ilse, Omar)")
     assert "1 June 2026" in decision["decision"]
-    [vote] = await ask(harness, "How did I vote?", "voted for")
-    assert f"Ilse voted for up on: {config.proposal.question}" in str(vote)
+    [vote] = await ask(harness, "How did I vote?", "favoured")
+    assert f"not Ilse in person, favoured up on: {config.proposal.question}" in str(vote)
     assert vote["date"] == "Mon 2026-06-01"
 
 

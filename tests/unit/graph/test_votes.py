@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+import pytest
+
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
 from negotiation.state import RoomHistory
@@ -50,12 +52,34 @@ def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
     for fact in (voted, on):
         ontology.validate_relation(fact.source, fact.relation, fact.target)
         assert (fact.group, fact.evidence_id, fact.valid_at) == ("project-trip", str(FIRST.id), FIRST.occurred_at)
-    assert voted.text.startswith("Ana voted for The sea on: ")
+    assert voted.text.startswith("Ana's twin, not Ana in person, favoured The sea on: ")
     assert voted.slot == on.target.key == "p1"
     assert voted.target == on.source
     assert voted.target.attributes["choice"] == "o1"
     assert voted.target.attributes["confidence"] == 0.8
     assert voted.target.attributes["scores"] == (4.0, 1.5)
+
+
+@pytest.mark.parametrize(
+    ("is_own", "agreed", "words"),
+    [
+        (True, (), "Ana voted for The sea"),
+        (True, ("o1",), "Ana agreed to The sea"),
+        (False, (), "Ana answered in part"),
+    ],
+)
+def test_a_persons_input_is_told_from_their_twins(is_own: bool, agreed: tuple[str, ...], words: str) -> None:
+    rating = Rating(option="o1", score=5, confidence=1, is_own=is_own)
+    counted = BallotCounted(ballot=CountedBallot(person="ana", ratings=(rating,), own=True, agreed=agreed))
+    voted, _ = list_votes(make_room_stream(OPENING, PoolBuilt(pool=Pool(options=(SEA,))), counted))
+    assert voted.text.startswith(words)
+
+
+@pytest.mark.parametrize(("score", "words"), [(4, "o1 and o2 equally"), (2.5, "none of the options")])
+def test_a_tie_has_no_choice(score: float, words: str) -> None:
+    voted, _ = list_votes(make_room_stream(OPENING, cast(o1=score, o2=score)))
+    assert words in voted.text
+    assert voted.target.attributes["choice"] == ""
 
 
 def test_a_later_ballot_has_its_own_node_in_the_same_slot() -> None:

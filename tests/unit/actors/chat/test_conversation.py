@@ -232,6 +232,7 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
             relation=Relation.VOTED,
             target=Entity(label=Label.VOTE, key=f"vote-{uid}", name="Exa"),
             text=f"{name} voted for Exa after the debate",
+            attributes={"cast_by": "person"},
             slot="p1",
             valid_at=NOW,
             evidence_id=f"ballot-{uid}",
@@ -243,7 +244,11 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     assert world.streamed == ["Nicht geteilt."]
     assert "after the debate" not in model.prompts[-1]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
-    assert "Ana voted for Exa after the debate" in model.prompts[-1]
+    assert '"Ana voted for Exa after the debate' in model.prompts[-1]
+
+    world.graph.stored = [fact.replace(invalid_at=world.clock.now()) for fact in world.graph.stored]
+    await world.ask("ana", "Who voted for Exa?", "m3", "ana")
+    assert "no longer counts: Ana voted for Exa" in model.prompts[-1]
 
 
 async def test_memories_are_indexed_for_the_first_question_and_not_for_a_statement(
