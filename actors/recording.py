@@ -51,6 +51,11 @@ class Recorder:
         self._extractor = dependencies.extractor
         self._dependencies = dependencies
         self._last_report: StoredEvent | None = None
+        self._standalone: str | None = None
+
+    def note_standalone(self, event_id: str) -> None:
+        """Note that the chat message to be recorded next makes sense without the twin's answers. See `ChatContext`."""
+        self._standalone = event_id
 
     def list_unread(self, event_ids: Sequence[str]) -> list[str]:
         """Return those of these event IDs whose text still awaits extraction, or was set aside as unreadable."""
@@ -124,7 +129,7 @@ class Recorder:
             known = await self._selector.select(known, searches)
         else:  # It is read only if it names an allergy.
             known = [entry for entry in known if entry.value.is_hard]
-        return await context.extract(self._extractor, sources[0], known)
+        return await context.extract(self._extractor, sources[0], known, stands_alone=str(first.id) == self._standalone)
 
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
         """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""

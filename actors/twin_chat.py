@@ -143,6 +143,8 @@ class TwinChat:
 
         reply = await self._generate_reply(exchange)
         exchange.answer = _convert_reply(reply, exchange.found, has_llm=exchange.has_llm)
+        if is_owner and reply.stands_alone:
+            self._memory.recorder.note_standalone(str(message.id))
         exchange.recorded = await self._memory.record_message(message, states_nothing=reply.states_nothing)
         stated = exchange.recorded.entries  # A command may take some of them back.
 

@@ -135,6 +135,7 @@ class Reply(Value):
         is_statement: The message tells something, so the twin must say whether it recorded anything.
         may_state_more: Without an LLM, its question was only searched or is not plain, so it may hold a limit.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
+        stands_alone: It says that the message makes sense without the twin's earlier answers.
         command: What the owner asks for, if `kind` is `command`.
         links: The rooms that the answer is about, and the pages where the person can go on.
     """
@@ -148,6 +149,7 @@ class Reply(Value):
     is_statement: bool = False
     may_state_more: bool = False
     states_nothing: bool = False
+    stands_alone: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
     pick_list: PickList | None = None

@@ -46,7 +46,7 @@ _MAX_TOOL_ROUNDS = 2
 _MIN_EVIDENCE_TOKENS = 100
 _MIN_COPIED_WORDS = 4  # anybody may write a shorter sentence
 _TAG_OR_CITATION = re.compile(
-    r"(chat|command|tools|(?:no[ _-])?statement|unknown)|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
+    r"(chat|command|tools|standalone|(?:no[ _-])?statement|unknown)|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
     re.IGNORECASE,
 )
 _FILLER = r"""(?:[\s,;:\uff0c、"'“”*^#†]|and|ids?|sources?|evidence)*+"""
@@ -275,13 +275,13 @@ class _CheckedOutput:
         await self._emit(self._buffer)
 
         request = self._request
-        stands_alone = {
+        needs_no_words = {
             "statement": request.is_owner,
             "command": request.command_text,
             "tools": request.tools,
             "unknown": not request.is_owner,
         }
-        if not self._text.strip(".") and not any(map(stands_alone.get, self.tags)):
+        if not self._text.strip(".") and not any(map(needs_no_words.get, self.tags)):
             raise ValueError("answer in words, without the tags [command] and [tools]")
 
     def build_reply(self) -> Reply:
@@ -302,6 +302,7 @@ class _CheckedOutput:
             evidence=tuple(self._cited.values()),
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
+            stands_alone="standalone" in self.tags,
             links=tuple(dict.fromkeys(self._links)),
             group_question=join_results(kind, self._request.results).group_question,
         )

@@ -7,8 +7,7 @@ is worded without the answers that cite anything.
 from collections.abc import Sequence
 
 from parley.events.chat import ChatTurn, MessageAnswered
-from parley.profile.claims import identify_claim
-from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import remove_withheld
 from parley.text.quotation import remove_quotations
@@ -26,25 +25,21 @@ class ChatContext:
         self._withheld = withheld
 
     async def extract(
-        self, extractor: PreferenceExtractor, message: SourceText, known: Sequence[ProfileEntry]
+        self, extractor: PreferenceExtractor, message: SourceText, known: Sequence[ProfileEntry], *, stands_alone: bool
     ) -> Extraction:
-        """Extract a message's statements, and keep back those that need an answer with citations. Raises LlmError.
+        """Extract a message's statements, in one reading. Raises LlmError.
 
-        After such an answer the message is read twice: without it for the wordings, and with it for the meaning.
+        A message that `stands_alone` is read without the answers that cite anything. Any other is read with them, and
+        its statements are then kept back. So a doubt loses no limit, and gives nothing away.
         """
-        whole = self._add_turns(message, self._turns).replace(states_nothing=not self.may_state_something(message))
-        harmless = [turn for turn in self._turns if not _cites_evidence(turn)]
-        if len(harmless) == len(self._turns):
-            return await extractor.extract([whole], self._author, known)
+        shown = [turn for turn in self._turns if not (stands_alone and _cites_evidence(turn))]
+        source = self._add_turns(message, shown).replace(states_nothing=not self.may_state_something(message))
+        extraction = await extractor.extract([source], self._author, known)
+        if not any(map(_cites_evidence, shown)):
+            return extraction
 
-        first = await extractor.extract([self._add_turns(message, harmless)], self._author, known)
-        sayable = [found.statement for found in first.statements]
-
-        # The LLM names a repetition as it finds it among the known entries, so the two readings can be matched.
-        drafts = [ProfileEntry(id="", **dict(statement)) for statement in sayable if not statement.is_unread]
-        second = await extractor.extract([whole], self._author, [*known, *drafts])
-        statements = [found.replace(statement=_reword(found.statement, sayable)) for found in second.statements]
-        return second.replace(statements=statements)
+        kept_back = [found.replace(statement=found.statement.keep_back()) for found in extraction.statements]
+        return extraction.replace(statements=kept_back)
 
     def may_state_something(self, message: SourceText) -> bool:
         """Return whether a message is worth extracting. After a question, even a bare "yes" can state a limit."""
@@ -73,12 +68,3 @@ def _cites_evidence(turn: ChatTurn) -> bool:
         return False
     recorded = {entry.id for entry in turn.answer.recorded}
     return turn.answer.pick_list is not None or any(cited.id not in recorded for cited in turn.answer.evidence)
-
-
-def _reword(statement: Statement, sayable: Sequence[Statement]) -> Statement:
-    """Give a statement the words of the `sayable` one that makes the same claim. Without one, it is kept back."""
-    for other in sayable:
-        if identify_claim(other) == identify_claim(statement):
-            reworded = statement.replace(value=other.value, wording=other.wording)
-            return reworded.restrict(other.audience).inherit_privacy([other])
-    return statement.keep_back()

@@ -33,8 +33,8 @@ async def reply(world: TwinWorld, message: str, extractor: ScriptedModel) -> lis
     return [entry for entry in profile.current if entry.origin == "llm"]
 
 
-async def hear_secret(author: str) -> TwinWorld:
-    world = make_world(ScriptedModel(script_citation(SECRET, "clinic"), "[statement]"))
+async def hear_secret(author: str, tags: str = "[statement]") -> TwinWorld:
+    world = make_world(ScriptedModel(script_citation(SECRET, "clinic"), tags))
     await world.upload(author, "notes.md", SECRET, shared=author != "ana")
     await world.chat("ana", "Where is the bar?")
     return world
@@ -69,14 +69,18 @@ async def test_the_twins_words_cannot_be_quoted() -> None:
 @pytest.mark.parametrize(("kind", "audience"), [("allergy", "mediator"), ("fact", "self")])
 async def test_what_needs_a_cited_answer_is_kept_back(author: str, kind: str, audience: str) -> None:
     claim = script_claim("sesame", kind=kind, object="sesame", quote="Not for me")
-    [entry] = await reply(await hear_secret(author), "Not for me.", ScriptedModel(claim))
+    [entry] = await reply(await hear_secret(author), "Not for me.", extractor := ScriptedModel(claim))
+    assert len(extractor.prompts) == 1
     assert entry.audience == audience
     assert "clinic" not in entry.wording
 
 
 async def test_what_stands_alone_is_worded_without_a_cited_answer() -> None:
     claim = script_claim("car", kind="fact", object="Has a car", quote="have a car")
-    [entry] = await reply(await hear_secret("ben"), "I have a car.", ScriptedModel(claim))
+    [entry] = await reply(
+        await hear_secret("ben", "[statement] [standalone]"), "I have a car.", extractor := ScriptedModel(claim)
+    )
+    assert len(extractor.prompts) == 1
     assert (entry.audience, entry.wording) == ("group", "My own words.")
 
 
