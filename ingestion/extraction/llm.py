@@ -7,6 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from zoneinfo import ZoneInfo
 
+from pydantic import create_model
+from pydantic.json_schema import SkipJsonSchema
+
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.halving import CONTEXT_CHARS, BatchReader, Surroundings
 from ingestion.extraction.prompts import (
@@ -14,6 +17,7 @@ from ingestion.extraction.prompts import (
     CONTEXT_NOTE,
     HARMLESS_TEXT,
     KNOWN_ENTRIES_NOTE,
+    MESSAGE_PROMPT,
     PROJECTS_NOTE,
     SPEAKS_AS_CONTEXT,
     SYSTEM_PROMPT,
@@ -41,6 +45,8 @@ IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")
 _MAX_FRAGMENT_CHARS = 60
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
+
+_WithoutNames = create_model("ExtractionResponse", __base__=ExtractionResponse, names=(SkipJsonSchema[tuple[()]], ()))
 
 
 async def extract_batches(
@@ -116,7 +122,9 @@ async def _request(
     shown = [] if surroundings else _list_shown(known, segments)
     rendered = [_isolate(segments[0], surroundings)] if surroundings else segments
     data = "\n".join(_render_request(rendered, author, shown))
-    messages = compose_prompt(SYSTEM_PROMPT, "\n".join([*_list_notes(data), data]))
+    wants_names = segments[0].parent.source.is_imported
+    schema = ExtractionResponse if wants_names else _WithoutNames
+    messages = compose_prompt(SYSTEM_PROMPT if wants_names else MESSAGE_PROMPT, "\n".join([*_list_notes(data), data]))
     readings: list[GroundedBatch] = []
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
@@ -137,7 +145,7 @@ async def _request(
 
     try:
         with require_texts(map(_excerpt, segments)):
-            return await ask_and_read(model, messages, ExtractionResponse, ground)
+            return await ask_and_read(model, messages, schema, ground)
     except LlmUnusable:
         if readings and readings[-1].statements:
             return readings[-1]

@@ -58,6 +58,13 @@ async def test_a_reply_is_read_with_the_twins_words(twin_says: list[str], messag
     assert len(extractor.prompts) == 1
 
 
+async def test_a_chat_message_is_not_searched_for_names() -> None:
+    extractor = ScriptedModel('{"statements": [], "names": [{"type": "GPE", "texts": ["Porto"]}]}')
+    await reply(make_world(ScriptedModel("[statement]")), "I moved to Porto.", extractor)
+    [prompt] = extractor.prompts
+    assert "proper names" not in prompt
+
+
 async def test_the_twins_words_cannot_be_quoted() -> None:
     world = make_world(ScriptedModel("Sesame closes my throat. [chat]", "[statement]"))
     await world.chat("ana", "Any idea?")
