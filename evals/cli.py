@@ -433,6 +433,14 @@ def footprint() -> Benchmark:
 
 
 @register
+def advice(baseline: Baseline = None) -> Benchmark:
+    """Count the LLM calls and round trips of a recommendation in a project, by API and in the chat."""
+    from evals.advice import run
+
+    return Benchmark(run, options={"baseline": baseline})
+
+
+@register
 def small_files(
     life: Annotated[Path, Option(exists=True, dir_okay=False, help="One life of LifeBench, as JSON.")],
     baseline: Baseline = None,

@@ -1,0 +1,89 @@
+"""Advice waits for the LLM twice, or three times in the chat, and skips no check for that."""
+
+import asyncio
+import json
+from collections.abc import AsyncIterator, Sequence
+from typing import Any
+
+from actors.rating.advice_text import word_for_group
+from parley.chat import GroupQuestion
+from parley.clock import FixedClock
+from parley.context import ContextSource
+from parley.ports import ChatMessage
+from parley.profile.extraction import Author
+from parley.rooms.recommendations import RecommendationRequest
+from scenarios.volatile_twin import VolatileTwin
+from tests.encoders import remembering_embedder
+from tests.fakes.judgements import judge_all
+from tests.profiles import NOW
+
+QUESTION = "I am allergic to peanuts. What should we cook?"
+RULE = "Nothing may need an oven."
+DISHES = {"Peanut stew": ["peanut"], "Pizza": [], "Salad": [], "Soup": []}
+_DEADLOCK_S = 60
+
+
+class RoundTripModel:
+    """Answers the calls of each round trip, named by their schemas, only once all of them have been made.
+
+    So calls that are made one after another never end. It finds every limit of the person kept.
+    """
+
+    def __init__(self, dishes: Sequence[str], *round_trips: set[str]) -> None:
+        self._dishes = dishes
+        self.expected = [(names, asyncio.Event()) for names in round_trips]
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        name = schema.__name__ if schema else "chat"
+        missing, is_complete = self.expected[0]
+        missing.remove(name)
+        if not missing:
+            self.expected.pop(0)
+            is_complete.set()
+        await asyncio.wait_for(is_complete.wait(), _DEADLOCK_S)
+        return json.dumps(self._answer(name, messages[-1].content))
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        yield f"Here are some ideas. [tools] {await self.complete(messages)}"
+
+    def _answer(self, name: str, data: str) -> object:
+        match name:
+            case "chat":
+                return {"calls": [{"name": "recommend", "arguments": {"question": QUESTION}}]}
+            case "Ideas":
+                ideas = [{"label": dish, "text": "Cook it.", "contains": DISHES[dish]} for dish in self._dishes]
+                return {"ideas": ideas, "group_question": "What shall we cook?"}
+            case "ContextOutput":
+                rule = {"source": 1, "type": "requirement", "quote": RULE, "issues": [1]}
+                return {"context": [rule | {"violated": ["Pizza"], "met": ["Salad", "Soup"]}]}
+            case "Judgements":
+                return judge_all(json.loads(data))
+            case _:
+                claim = {"kind": "allergy", "object": "peanut", "quote": "allergic to peanuts"}
+                return {"statements": [claim | {"audience": "mediator", "wording": "No peanuts."}]}
+
+
+async def make_twin(model: RoundTripModel) -> VolatileTwin:
+    return await VolatileTwin(Author(uid="ana", name="Ana"), remembering_embedder(), FixedClock(NOW), model).activate()
+
+
+async def test_the_chat_takes_three_and_keeps_a_limit_from_the_same_message() -> None:
+    model = RoundTripModel(["Peanut stew", "Salad"], {"chat"}, {"Ideas", "ExtractionResponse"}, {"Judgements"})
+    answer = await (await make_twin(model)).chat(QUESTION)
+    assert not model.expected
+    assert answer.text == "Here are some ideas."
+    assert "Salad" in answer.full_text
+    assert "stew" not in answer.full_text
+
+
+async def test_a_request_takes_two_and_offers_the_group_only_what_keeps_its_rules() -> None:
+    model = RoundTripModel(["Pizza", "Salad", "Soup"], {"Ideas", "ContextOutput"}, {"Judgements", "ContextOutput"})
+    sources = (ContextSource(source="note", quote=RULE),)
+    request = RecommendationRequest(
+        id="r", context=QUESTION, options=None, project="flat", asked_at=NOW, sources=sources
+    )
+    record = await (await make_twin(model)).twin.recommend(request)
+    assert not model.expected
+    assert word_for_group(record) == GroupQuestion(
+        project="flat", question="What shall we cook?", options=("Salad", "Soup")
+    )
