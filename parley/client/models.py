@@ -311,11 +311,11 @@ class ChatOut(Model):
     """Numbered lines of the answer. Send a number to pick one."""
     links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
+    group_question: parley.chat.GroupQuestion | None = None
+    """What it offers to put to a group."""
     message_id: str
     answer: str
     """With an LLM, only its words. It may be empty if there are `receipts`."""
-    reasons: str = ""
-    """The last receipt or the end of `answer`, if it explains decisions. It is not stored."""
     cost: parley.cost.Cost | None = None
 
 
@@ -374,6 +374,8 @@ class Completion(Model):
     """Numbered lines of the answer. Send a number to pick one."""
     links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
+    group_question: parley.chat.GroupQuestion | None = None
+    """What it offers to put to a group."""
     id: str
     created: int
     model: str
@@ -2092,6 +2094,8 @@ class RecommendationsOut(Model):
     """What coming first means, if in doubt. Set `goal` to reverse it."""
     importing: bool = False
     """Whether some of the person's text was still waiting to be read."""
+    group_question: parley.chat.GroupQuestion | None = None
+    """The possible options for a group, without reasons."""
 
 
 class ReconciliationReport(Model):
@@ -2480,8 +2484,8 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting,
-    list_entries, list_changes, look_up_name.
+    """One of: search_memory, search_decisions, check_calendar, recommend, offer_group_question, explain_decision,
+    list_waiting, list_entries, list_changes, look_up_name.
     """
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
@@ -2498,6 +2502,7 @@ class TurnOut(Model):
     """What the twin's answer is based on."""
     pick_list: list[str] = Field(default_factory=list)
     links: list[parley.chat.PageLink] = Field(default_factory=list)
+    group_question: parley.chat.GroupQuestion | None = None
 
 
 class TwinAnswer(Model):
@@ -2705,7 +2710,10 @@ class VoteOut(Model):
     """A vote as stored in the graph, with its period of validity."""
 
     person: str
+    cast_by: str | None
+    """`twin`, `person`, `agreement` or `both`. Null in a graph of 0.3.0."""
     choice: str
+    """The ID of the favourite option. Empty if there is none, or a tie."""
     label: str
     confidence: float
     scores: dict[str, float]

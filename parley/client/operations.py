@@ -556,6 +556,7 @@ class Operations:
         project: str | None = NOT_GIVEN,
         options: Sequence[str] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        searches: Sequence[str] = NOT_GIVEN,
     ) -> models.RecommendationsOut:
         """Rank or propose options for a person, with reasons and evidence that only they may read."""
 

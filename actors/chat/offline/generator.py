@@ -146,7 +146,7 @@ async def _add_record(reply: Reply, request: AnswerRequest) -> Reply:
     """
     standing = {found.decision.id: found.decision for found in request.decisions}
     decision = next((standing[cited.id] for cited in reply.evidence if cited.id in standing), None)
-    if not (request.tools and decision and decision.room_id) or decision.overturned:
+    if not (decision and decision.room_id and request.tools) or decision.overturned:
         return reply
 
     record = await request.tools.read_record(decision.room_id, request)

@@ -77,12 +77,16 @@ async def test_the_chat_takes_three_and_keeps_a_limit_from_the_same_message() ->
 
 
 async def test_a_request_takes_two_and_offers_the_group_only_what_keeps_its_rules() -> None:
-    model = RoundTripModel(["Pizza", "Salad", "Soup"], {"Ideas", "ContextOutput"}, {"Judgements", "ContextOutput"})
+    model = RoundTripModel(
+        ["Pizza", "Salad", "Soup"], {"Ideas", "ContextOutput", "ExtractionResponse"}, {"Judgements", "ContextOutput"}
+    )
     sources = (ContextSource(source="note", quote=RULE),)
     request = RecommendationRequest(
         id="r", context=QUESTION, options=None, project="flat", asked_at=NOW, sources=sources
     )
-    record = await (await make_twin(model)).twin.recommend(request)
+    ana = await make_twin(model)
+    await ana.journal.append([await ana.build_message(QUESTION, "earlier", NOW)], "waiting")
+    record = await ana.twin.recommend(request)
     assert not model.expected
     assert word_for_group(record) == GroupQuestion(
         project="flat", question="What shall we cook?", options=("Salad", "Soup")

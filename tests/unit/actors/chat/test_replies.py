@@ -59,7 +59,7 @@ async def test_a_reply_is_read_with_the_twins_words(twin_says: list[str], messag
 
 
 async def test_a_chat_message_is_not_searched_for_names() -> None:
-    extractor = ScriptedModel('{"statements": [], "names": [{"type": "GPE", "texts": ["Porto"]}]}')
+    extractor = ScriptedModel(NOTHING)
     await reply(make_world(ScriptedModel("[statement]")), "I moved to Porto.", extractor)
     [prompt] = extractor.prompts
     assert "proper names" not in prompt

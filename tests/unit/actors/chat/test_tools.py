@@ -72,7 +72,7 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == (
         "unknown" if "search_memory" in str(script) else "unanswered"
     )
-    assert (workspace.mock_calls, len(model.prompts)) == ([], 2)
+    assert (workspace.mock_calls, len(model.prompts)) == ([], 2 if "search_memory" in str(script) else 3)
     assert "4711" not in str(model.prompts)
 
 
