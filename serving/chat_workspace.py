@@ -21,9 +21,8 @@ from serving.api.privacy import OwnRating, list_own_ratings
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, RecommendationIn, choose, recommend
-from serving.api.rooms import load_room
+from serving.api.rooms import view_room
 from serving.auth.access import Access
-from serving.auth.rules import in_room
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
@@ -183,11 +182,8 @@ class ChatWorkspace:
             if not (rooms := await self._list_recent(person)):
                 raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
             room = next((listed for listed in rooms if listed.result_version), rooms[0]).asked.room
-
-        access = self._act_as(person)
         try:
-            await access.require(in_room("id"), id=room)
-            return await load_room(room, self._services, access)
+            return await view_room(self._services, self._act_as(person), room)
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
 

@@ -139,8 +139,8 @@ async def check_unused(
 
 def rank_options(request: RecommendationRequest, evaluation: Evaluation, rules: ProjectContext) -> tuple[Advice, ...]:
     """Return the advice on each option, best first. The twin's own proposals are left out if they are ruled out."""
-    (issue,) = evaluation.proposal.issues
-    advice = [_build_advice(evaluation, candidate, rules) for candidate in issue.candidates]
+    candidates = [candidate for issue in evaluation.proposal.issues for candidate in issue.candidates]
+    advice = [_build_advice(evaluation, candidate, rules) for candidate in candidates]
     if request.options is None:
         advice = [_add_proposal(option, request) for option in advice if not option.is_ruled_out]
     advice.sort(key=lambda option: (option.is_ruled_out, -option.rating.score, -option.rating.confidence))

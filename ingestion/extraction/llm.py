@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from pydantic import create_model
 from pydantic.json_schema import SkipJsonSchema
 
-from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
+from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, NameGroup, Segment
 from ingestion.extraction.halving import CONTEXT_CHARS, BatchReader, Surroundings
 from ingestion.extraction.prompts import (
     CLAIMED_TEXT_CONTEXT,
@@ -46,7 +46,9 @@ _MAX_FRAGMENT_CHARS = 60
 _TAG_CHARS = 40
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
 
-_WithoutNames = create_model("ExtractionResponse", __base__=ExtractionResponse, names=(SkipJsonSchema[tuple[()]], ()))
+_WithoutNames = create_model(
+    "ExtractionResponse", __base__=ExtractionResponse, names=(SkipJsonSchema[tuple[NameGroup, ...]], ())
+)
 
 
 async def extract_batches(

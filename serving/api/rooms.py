@@ -517,12 +517,10 @@ async def load_own_room(person: str, id: str, services: Services) -> RoomView:
     return view
 
 
-@operation(is_self("uid") & in_room("id"))
-async def view_own_room(services: Services, access: Access, id: str, uid: str) -> RoomView:
-    """Return a room with one participant's own ballot."""
-    view = await load_own_room(uid, id, services)
-    view.reader = replace(view.reader, is_guest=await access.is_guest(view.config.proposal.project))
-    return view
+@operation(in_room("id"))
+async def view_room(services: Services, access: Access, id: str) -> RoomView:
+    """Return a room as the caller may see it, for their twin's chat."""
+    return await load_room(id, services, access)
 
 
 @operation(in_room("id"))

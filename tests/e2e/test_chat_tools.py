@@ -13,6 +13,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     client.create_project("chat-tools", ines, jonas)
     client.ask(ines, "I'm allergic to peanuts. I love pizza.")
     client.ask(jonas, "I hate raw fish.")
+    client.api.change_disclosure(jonas, "chat-tools", mode="only_vote")
 
     room = client.open_room("chat-tools", QUESTION, [ines, jonas], expected=2)["room_id"]
     assert_problem(client.chat(ines, "What waits?", asker=jonas, tool={"name": "list_waiting"}), 403)

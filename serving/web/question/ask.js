@@ -75,7 +75,10 @@ export async function askView({ me, id }, earlier) {
   const listing = h("div");
   /** @param {string[]} labels */
   const showOptions = (labels) =>
-    fill(listing, field("The options, one on each line", h("textarea", { name: "options", rows: 4 }, labels.join("\n"))));
+    fill(
+      listing,
+      field("The options, one on each line", h("textarea", { name: "options", rows: 4 }, labels.join("\n"))),
+    );
   /** @param {Fields} data */
   const readQuestion = async (data) => {
     const labels = (data.get("options") ?? "").split("\n").filter((line) => line.trim());
@@ -83,8 +86,7 @@ export async function askView({ me, id }, earlier) {
     try {
       await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
     } catch (error) {
-      if (error instanceof Problem && error.code === "LLM_ERROR")
-        showOptions(labels);
+      if (error instanceof Problem && error.code === "LLM_ERROR") showOptions(labels);
       throw error;
     }
   };

@@ -84,3 +84,11 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     page.get_by_role("combobox", name="Project").select_option("page-tools")
     tab.press("Ask for advice")
     expect(page.locator(".answer:last-child .pick-list").get_by_role("button", name="Thai")).to_be_visible()
+
+    use("Recommend", "Ask for advice", fields=hobby, gives="bouldering")
+    page.reload()
+    page.locator(".answer:last-child").get_by_role("button", name="Propose to the group").click()
+    tab.press("Ask the group")
+    page.wait_for_url("**/#/rooms/*")
+    expect(page.locator("main")).to_contain_text("origami")
+    expect(page.locator("main")).not_to_contain_text("A hobby")
