@@ -66,9 +66,13 @@ PROJECTS_NOTE = (
 
 CONTEXT_NOTE = (
     "A question is what the next text replies to, and context surrounds it. "
-    "Never quote them, and take from them only what the text points at."
+    "Never quote them, and take from them only what the text points at, "
+    "such as the subject of the author's own mail, or answers that they have typed into the question."
 )
 """Opens a request in which a text comes with its context or the question that it answers."""
+
+INSERTED_WORDS = "\n(Where the reply quotes this, these words are inserted: {words})"
+"""Follows a question that its reply does not quote as it was written."""
 
 UNDATED_NOTE = (
     "An undated text may be years older than its upload, which only supplies a missing year. "

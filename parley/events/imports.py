@@ -133,7 +133,7 @@ class ReplyLinks(Value):
     Attributes:
         earlier: The messages that help to understand it, oldest first.
         answers: The one of them that it answers, if that is known.
-        quote: Otherwise the words that it answers, if it repeats them.
+        quote: The words that it answers, if it repeats them. Of a known message, only those that it has inserted.
         is_recorded: The file says what it answers. Otherwise these are just the messages before it.
     """
 

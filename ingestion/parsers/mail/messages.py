@@ -119,6 +119,8 @@ class EmailParser:
                 attachments += len(email.attachments)
                 quoting += email.is_shortened
                 recipients |= dict.fromkeys(email.recipients)
+            elif options.has_llm and email.is_subject_own:
+                items.append(_render_email(builder, email._replace(text=email.subject)))
             else:
                 empty += 1
 
@@ -169,6 +171,7 @@ class _Email(NamedTuple):
     is_discarded: bool
     is_shortened: bool
     is_sender_doubtful: bool
+    is_subject_own: bool
 
 
 def _render_email(builder: TextBuilder, email: _Email) -> Item:
@@ -261,9 +264,16 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
             is_discarded=_is_discarded(name, mail),
             is_shortened=len(text.split()) < len(body.split()),
             is_sender_doubtful=_is_sender_doubtful(mail),
+            is_subject_own=_is_subject_own(mail) and not _is_automated(mail, parts),
         )
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError):
         return None
+
+
+def _is_subject_own(mail: Mail) -> bool:
+    """Return whether the sender wrote a subject, rather than taking it from a mail that they answer or forward."""
+    context = _build_context(mail).normalize()
+    return bool(context.subject) and not context.is_reply
 
 
 def _parse_reply(mail: Mail, body: str, new_text: str) -> ReplyTo:

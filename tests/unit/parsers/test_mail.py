@@ -6,10 +6,11 @@ import pytest
 from hypothesis import given, settings
 
 from ingestion.events.authorship import DocumentAuthorship
+from ingestion.events.replies import EarlierMessage, add_context, link_replies
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser, parse_file
-from parley.profile.extraction import Author
+from parley.profile.extraction import Author, SourceText
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
 from tests.unit.parsers.outlook import msg, msg_without_unicode
@@ -310,3 +311,28 @@ def test_headers_may_be_plain_utf8() -> None:
     mail = "From: Jürgen Groß <j@mail.example>\nTo: a@mail.example\nSubject: Grüße\n\nHallo.\n"
     [item] = parse_file("a.eml", mail.encode(), make_parse_options()).items
     assert (item.author, item.thread) == ("Jürgen Groß (@j@mail.example)", "Grüße")
+
+
+@pytest.mark.parametrize(("subject", "is_read"), [("No sesame for me on Friday", True), ("Re: No sesame", False)])
+def test_an_llm_reads_a_mail_that_is_only_its_own_subject(subject: str, is_read: bool) -> None:
+    mail = f"From x@y Thu May  7 10:12:00 2026\nFrom: Ana Sousa <ana@mail.example>\nSubject: {subject}\n\n"
+    document = parse_file("all.mbox", f"{MBOX}\n{mail}".encode(), make_parse_options().replace(has_llm=True))
+    assert (subject in [item.text for item in document.items]) == is_read
+
+
+def test_answers_that_are_typed_into_an_unmarked_quotation_reach_the_llm() -> None:
+    mailbox = (
+        "From x@y Thu May  7 10:12:00 2026\nFrom: Ben Hall <ben@mail.example>\nMessage-ID: <1@x>\nSubject: Lunch\n\n"
+        "Any allergies?\nWhich day?\n\n"
+        "From x@y Thu May  7 11:12:00 2026\nFrom: Ana Sousa <ana@mail.example>\nMessage-ID: <2@x>\n"
+        "In-Reply-To: <1@x>\nSubject: RE: Lunch\n\nSee below.\n\n"
+        "From: Ben Hall <ben@mail.example>\nSent: 7 May 2026 10:12\nTo: Ana Sousa\nSubject: Lunch\n\n"
+        "Any allergies? Sesame, badly.\nWhich day?\nNot Friday.\n"
+    )
+    asked, reply = parse_file("all.mbox", mailbox.encode(), make_parse_options()).items
+    links = link_replies([asked, reply], lambda item: item.key)[reply.start]
+
+    source = SourceText(text=reply.text, written_at=datetime(2026, 5, 7, tzinfo=UTC))
+    read = add_context(source, links, {asked.key: EarlierMessage(asked.author, asked.text, own=False)})
+    assert read.question.startswith(asked.text)
+    assert "inserted: Sesame, badly. … Not Friday." in read.question
