@@ -57,17 +57,21 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
         IngestionError: If the stored original is damaged.
     """
     earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors(has_llm=stores.has_llm)
-    document = await _load_document(stores, job, has_llm=earlier.has_llm)
-    await _reject_if_offsets_moved(stores, job, document)
+    person = await stores.registry.get_person(job.person)
+    document = await _load_document(stores, job, person, has_llm=earlier.has_llm)
+
+    stored_chunks = await _load_chunks(stores, job)
+    if stored_chunks and stored_chunks[0].transaction_id != job.transaction_id:
+        await _reject_if_offsets_moved(stores, job, document)
     await _store_text(stores, job, document)
 
-    upload = await _load_upload(stores, job)
+    upload = await _load_upload(stores, job, person)
     upload = adapt_upload(document, upload.replace(has_llm=earlier.has_llm, candidates=earlier.candidates))
     items = DocumentItems(document, upload, stores.wordpieces)
     await stores.documents.report_speakers(job, items.authorship.speakers)
     job = job.replace(project=upload.project)
 
-    chunk_ends = await _load_chunk_ends(stores, job)
+    chunk_ends = [chunk.event.end for chunk in stored_chunks]
     events = await asyncio.to_thread(build_document_events, document, upload, stores.wordpieces, chunk_ends)
     await stores.documents.report_contents(job, summarize_contents(document, upload, items, events))
 
@@ -88,9 +92,8 @@ def build_author(person: Person) -> Author:
     return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
 
-async def _load_document(stores: IngestionStores, job: FileJob, *, has_llm: bool) -> ParsedDocument:
+async def _load_document(stores: IngestionStores, job: FileJob, person: Person, *, has_llm: bool) -> ParsedDocument:
     """Read the stored original and parse it in a thread. Raises `IngestionError` if its hash does not match."""
-    person = await stores.registry.get_person(job.person)
     data = await stores.originals.read(job.sha256)
     if hashlib.sha256(data).hexdigest() != job.sha256:
         raise IngestionError(f"the stored original of {job.name!r} is damaged")
@@ -100,14 +103,12 @@ async def _load_document(stores: IngestionStores, job: FileJob, *, has_llm: bool
 
 
 async def _reject_if_offsets_moved(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:
-    """Raise `RejectedInputError` if a file was imported before and now parses differently, which would move its quotes.
+    """Raise `RejectedInputError` if a file that was imported before now parses differently, which would move its quotes.
 
     Lengths are compared, because erasure blanks text in place.
     Calendars are exempt, because their text changes with the upload date.
     """
-    first_chunk = await _find_chunk(stores, job, 0)
-    is_repeated = first_chunk is not None and first_chunk.transaction_id != job.transaction_id
-    if not is_repeated or document.calendar is not None:
+    if document.calendar is not None:
         return
 
     stored_text = await stores.originals.read_text(job.sha256)
@@ -127,16 +128,15 @@ async def _store_text(stores: IngestionStores, job: FileJob, document: ParsedDoc
         await stores.originals.put_text(job.sha256, document.text)
 
 
-async def _load_upload(stores: IngestionStores, job: FileJob) -> UploadContext:
+async def _load_upload(stores: IngestionStores, job: FileJob, person: Person) -> UploadContext:
     """Load what is known about a file's uploader. Its project is left out if they are no longer a member."""
-    person = await stores.registry.get_person(job.person)
-    memberships = await stores.registry.get_memberships(job.person)
+    is_member = job.project is not None and job.project in await stores.registry.get_memberships(job.person)
     return UploadContext(
         person=build_author(person),
         sha256=job.sha256,
         name=job.name,
         size=job.size,
-        project=job.project if job.project in memberships else None,
+        project=job.project if is_member else None,
         uploaded_at=job.uploaded_at,
         connection=job.connection,
         own=job.own,
@@ -154,16 +154,11 @@ async def _list_other_members(stores: IngestionStores, job: FileJob) -> tuple[st
     return tuple(member.name for member in members if member.uid != job.person)
 
 
-async def _load_chunk_ends(stores: IngestionStores, job: FileJob) -> list[int]:
-    """Return the end offsets of the chunks journaled by an earlier import of this file."""
-    ends: list[int] = []
+async def _load_chunks(stores: IngestionStores, job: FileJob) -> list[StoredEvent[ChunkImported]]:
+    """Return the chunks that an earlier import of this file has journaled, in order."""
+    chunks: list[StoredEvent[ChunkImported]] = []
     while True:
-        chunk = await _find_chunk(stores, job, len(ends))
+        chunk = await stores.journal.find(twin_address(job.person), f"chunk:{job.sha256}:{len(chunks)}")
         if chunk is None or not isinstance(chunk.event, ChunkImported):
-            return ends
-        ends.append(chunk.event.end)
-
-
-async def _find_chunk(stores: IngestionStores, job: FileJob, number: int) -> StoredEvent | None:
-    """Return a file's journaled chunk by its number, from 0, or None if there is none."""
-    return await stores.journal.find(twin_address(job.person), f"chunk:{job.sha256}:{number}")
+            return chunks
+        chunks.append(chunk.narrow(ChunkImported))

@@ -134,6 +134,9 @@ class FileWriter:
     async def append_facts(self) -> None:
         """Journal the structured facts, such as jobs or ratings."""
         file = self._file
+        if not file.document.stated:
+            return
+
         versions = list(build_fact_versions(file.document, file.upload, self._claims))
         await self._commit_versions(versions)
         await self._progress.advance(len(file.document.stated))

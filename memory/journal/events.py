@@ -216,8 +216,8 @@ class PostgresJournal:
                 return await _fetch_events(connection, name, parameters)
 
             await _lock_streams(connection, [stream], transaction_id)
-            new_events = await decide(query)
-            events = await writer.append(connection, _EventBatch.from_events(new_events)) if new_events else []
+            batch = _EventBatch.from_events(await decide(query))
+            events = await writer.append(connection, batch, locked=stream) if batch.events else []
             if after is not None:
                 await after(connection, events)
             return events
@@ -429,9 +429,14 @@ class _EventWriter:
     transaction_id: str
     at: datetime
 
-    async def append(self, connection: Connection, batch: _EventBatch) -> list[StoredEvent]:
-        """Write the new events in the caller's transaction, and return the stored events of all."""
-        await _lock_streams(connection, sorted({new.stream for new in batch.events}), self.transaction_id)
+    async def append(self, connection: Connection, batch: _EventBatch, locked: str | None = None) -> list[StoredEvent]:
+        """Write the new events in the caller's transaction, and return the stored events of all.
+
+        `locked` is the address of a stream that the transaction has locked already.
+        """
+        if streams := {new.stream for new in batch.events if new.stream != locked}:
+            await _lock_streams(connection, sorted(streams), self.transaction_id)
+
         stored = await _fetch_by_key(connection, list(batch.first))
         if new_events := [new for name, new in batch.first.items() if name not in stored]:
             stored |= await self._write(connection, new_events, ())
