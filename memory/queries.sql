@@ -1050,6 +1050,10 @@ WITH topics AS (
     SELECT id, payload FROM with_marks(ARRAY(
         SELECT %(stream)s || '/topic/' || md5(split_part(topic, '|', 1)) FROM topics
         UNION SELECT %(stream)s || '/hidden'))
+), keyed AS (
+    SELECT id, item_of(payload) AS item, file_of(payload) AS sha256
+    FROM unnest((SELECT %(keys)s::text[])) AS given,
+         LATERAL (SELECT id, payload FROM event WHERE stream = %(stream)s AND key = given LIMIT 1) found
 ), wanted AS (
     SELECT id FROM related
     UNION SELECT (SELECT id FROM event WHERE id = named::uuid AND kind = 'preference_stated')
@@ -1057,8 +1061,12 @@ WITH topics AS (
     UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'restrictions_kept'
     UNION SELECT id FROM event WHERE (SELECT %(all_topics)s::boolean) AND stream = %(stream)s AND kind = 'preference_stated'
     UNION SELECT id FROM event
-          WHERE stream = %(stream)s AND kind = 'preference_stated' AND file_of(payload) = ANY((SELECT %(files)s::text[])::text[])
-    UNION SELECT (SELECT id FROM event WHERE stream = %(stream)s AND key = given) FROM unnest((SELECT %(keys)s::text[])) AS given)
+          WHERE stream = %(stream)s AND kind = 'preference_stated'
+            AND file_of(payload) = ANY(ARRAY(SELECT DISTINCT sha256 FROM keyed WHERE item IS NULL))
+    UNION SELECT stated.id FROM keyed,
+          LATERAL (SELECT id, kind FROM event WHERE stream = %(stream)s AND item_of(payload) = keyed.item OFFSET 0) stated
+          WHERE kind = 'preference_stated'
+    UNION SELECT id FROM keyed)
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.id = ANY(ARRAY(

@@ -103,7 +103,7 @@ async def _load_document(stores: IngestionStores, job: FileJob, person: Person, 
 
 
 async def _reject_if_offsets_moved(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:
-    """Raise `RejectedInputError` if a file that was imported before now parses differently, which would move its quotes.
+    """Raise `RejectedInputError` if a known file now parses differently, which would move its quotes.
 
     Lengths are compared, because erasure blanks text in place.
     Calendars are exempt, because their text changes with the upload date.

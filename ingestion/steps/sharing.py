@@ -73,7 +73,7 @@ class ProjectSharer:
     async def _load_private_quotes(self) -> list[ByteRange]:
         """Return the byte ranges of this file that its private statements quote."""
         sha256 = self._job.sha256
-        events = await self._stores.open_history(self._job.person).read_claims(files=[sha256])
+        events = await self._stores.open_history(self._job.person).read_claims(keys=[f"document:{sha256}"])
 
         quotes: list[ByteRange] = []
         for stated in select_events(events, PreferenceStated):

@@ -35,7 +35,6 @@ class FileQueries:
         self,
         found: Collection[Statement] = (),
         texts: Iterable[SourceText] = (),
-        files: Collection[str] = (),
         keys: Collection[str] = (),
     ) -> list[StoredEvent]:
         """Return the earlier events against which newly extracted statements are checked, oldest first.
@@ -46,8 +45,7 @@ class FileQueries:
         Args:
             found: Earlier statements on their topics are included. A secret with an end can concern any topic.
             texts: So are the statements on whatever their sentences stated before.
-            files: So are the statements of these files.
-            keys: So are the events with these keys.
+            keys: So are the texts with these keys, and the statements of each message, or of each chunk's document.
         """
         return await self._query(
             "claims",
@@ -55,7 +53,6 @@ class FileQueries:
             topics=list({statement.value.key for statement in found}),
             all_topics=any(statement.private and statement.valid_until for statement in found),
             sentences=list(fingerprint_texts(text.own_text for text in texts)),
-            files=list(files),
             keys=list(keys),
         )
 

@@ -178,8 +178,7 @@ class FileReader:
     async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
-        files = {queued.sha256 for queued in batch if queued.sha256}
-        events = await self._history.read_claims(files=files, keys=await self._queue.list_keys(ids))
+        events = await self._history.read_claims(keys=await self._queue.list_keys(ids))
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
@@ -264,7 +263,7 @@ class FileReader:
             """
             statements = [extracted.statement for of_text in found.values() for extracted in of_text]
             sources = [text.source for text in found]
-            events = await FileQueries(query, uid).read_claims(statements, sources, uploads.keys(), keys)
+            events = await FileQueries(query, uid).read_claims(statements, sources, keys)
             claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:

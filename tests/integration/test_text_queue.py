@@ -17,6 +17,7 @@ from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.replacements.store import ReplacementStore
+from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import FileKey, FileRecord, NewUpload
 from memory.postgres import Connection
@@ -24,10 +25,11 @@ from negotiation.commands import CastVote
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
+from parley.events.imports import ItemImported
 from parley.events.project import PassageShared
-from parley.events.twin import EntriesConsolidated, Forgotten, WordsPosted
+from parley.events.twin import EntriesConsolidated, Forgotten, PreferenceStated, WordsPosted
 from parley.identity import new_transaction, project_address, twin_address
-from parley.journal import NewEvent
+from parley.journal import NewEvent, select_events
 from parley.ports import ChatMessage, NewMemory
 from parley.profile.extraction import Extraction
 from serving.composition import Adapters
@@ -432,6 +434,15 @@ async def test_an_edited_note_keeps_its_entries_without_the_earlier_upload(ana: 
     span = (await ana.find(SUSHI)).span
     assert span
     assert (await adapters.originals.read_text(newer))[span.start : span.end] == SUSHI.encode()
+
+
+async def test_a_batch_loads_no_statement_of_a_chats_other_messages(ana: Writer) -> None:
+    await ana.upload("export", SUSHI, JAZZ)
+    await ana.drain()
+    first, _ = await events(ana.harness, ana.uid, ItemImported)
+
+    loaded = await FileQueries(ana.harness.adapters.journal.query_events, ana.uid).read_claims(keys=[first.key])
+    assert [stated.statement.quote for stated in select_events(loaded, PreferenceStated)] == [SUSHI]
 
 
 async def test_an_edited_note_is_read_whole_if_its_earlier_version_was_not(ana: Writer) -> None:
