@@ -232,8 +232,8 @@ class Speaker:
         if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
             entries = await self._keep_bearing(await self.selector.select(entries, searches))
 
-        vital = [_word_entry(entry) for entry in entries if entry.value.is_hard and entry.is_vital]
-        limits = [_word_entry(entry) for entry in entries if entry.value.is_hard and not entry.is_vital]
+        vital = [_word_limit(entry) for entry in entries if entry.value.is_hard and entry.is_vital]
+        limits = [_word_limit(entry) for entry in entries if entry.value.is_hard and not entry.is_vital]
         wishes = [_word_entry(entry) for entry in entries if not entry.value.is_hard]
         return vital + limits[:MAX_NOTE_ENTRIES] + wishes[:MAX_NOTE_ENTRIES]
 
@@ -360,6 +360,11 @@ class Speaker:
 def _word_entry(entry: ProfileEntry) -> Source:
     """Return an entry as a source, in the words that others may hear."""
     return Source(id=entry.id, text=entry.wording)
+
+
+def _word_limit(entry: ProfileEntry) -> Source:
+    """Return a hard limit for the mediator's note, saying whether a record may state it as a safety rule."""
+    return Source(id=entry.id, text=entry.wording, is_safety_rule=entry.value.disclosure in ("food", "access"))
 
 
 def _word_proposed(proposed: Mapping[str, Sequence[Candidate]]) -> str:

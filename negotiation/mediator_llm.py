@@ -1,18 +1,20 @@
 """The mediator that asks an LLM: what it sends, and the reading of its answer."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime
 from functools import partial
-from typing import get_args
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
 from negotiation.mediator import Briefing, Mediator
+from negotiation.outcomes.mediated import sets_hours
+from negotiation.phrases import PHRASES, pair_translations
 from negotiation.prompts import MEDIATE_PROMPT
 from parley.attributes import Category, OptionAttributes, Price, PriceUnit
 from parley.identity import derive_id
 from parley.issues import Issue
+from parley.issues.base import describe_candidates
 from parley.issues.choice import ChoiceIssue
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.job import Job
@@ -36,7 +38,7 @@ class Part(Value):
 
 
 class ChosenPart(Part):
-    """A listed option needs only its label. For a new one, give what the decision fixes."""
+    """A listed option needs only its label, and any time that the decision gives it. A new one has all values."""
 
     start: str | None = Field(default=None, description="Local time, as 2027-06-12T14:00")
     end: str | None = None
@@ -60,12 +62,19 @@ class MediatorText(Value):
     """A decision and its record."""
 
     proposal: tuple[ChosenPart, ...] = ()
+    headline: str = ""
     decision: tuple[str, ...]
     reasons: tuple[str, ...] = ()
     alternatives: tuple[str, ...] = ()
     dissent: tuple[str, ...] = ()
+    open_points: tuple[str, ...] = ()
     next_steps: tuple[str, ...] = ()
     red_lines: tuple[Refusal, ...] = ()
+    translated_phrases: tuple[str, ...] = Field(
+        default=(),
+        description="Empty if you write in English. Else all `phrases_to_translate`, which frame your text, "
+        "in your language and in their order, with each $placeholder unchanged",
+    )
 
 
 async def write_text(model: ChatModel, briefing: Briefing) -> DraftRecord:
@@ -80,13 +89,20 @@ def _present(briefing: Briefing) -> dict[str, object]:
     proposal = briefing.proposal
     review = briefing.review
     zone = ZoneInfo(proposal.timezone)
+    today = (briefing.now or proposal.asked_at).astimezone(zone)
     data: dict[str, object] = {
         "job": "propose" if briefing.may_propose else "explain",
+        "may_set_hours": briefing.may_set_hours and not briefing.may_propose,
         "question": proposal.question,
         "asked_on": f"{proposal.asked_at.astimezone(zone):%A %Y-%m-%d}",
+        "today": f"{today:%A %Y-%m-%d} ({proposal.timezone})",
         "members": list(map(proposal.get_name, proposal.participants)),
+        "organiser": proposal.names.get(proposal.opened_by or ""),
+        "need_not_attend": list(map(proposal.get_name, proposal.optional)),
         "project": _list_context(proposal),
         "issues": {issue.name: issue.describe(zone) for issue in proposal.issues},
+        "option_details": _collect_details(part for issue in proposal.issues for part in issue.list_subjects()),
+        "most_hours": {proposal.get_name(person): hours for person, hours in proposal.hours.items()},
         "budgets": {issue.name: issue.budget for issue in proposal.lists if issue.budget is not None},
         "rules": proposal.rules.model_dump(exclude_defaults=True),
         "debate": dict(enumerate(proposal.list_heard(), 1)),
@@ -94,12 +110,28 @@ def _present(briefing: Briefing) -> dict[str, object]:
         "unsent_positions": {proposal.get_name(person): text for person, text in briefing.unsent.items()},
         "ruled_out": briefing.ruled_out,
         "leads": briefing.leader and _describe_option(briefing.leader),
+        "leads_by_lot_after_a_tie": briefing.is_tied,
     }
 
     if review:
         lines = {number: f"{line.section}: {line.text}" for number, line in enumerate(review.draft.list_checked(), 1)}
-        data |= {"draft": lines, "struck": sorted(review.struck), "failed": review.failure}
-    return data
+        data |= {"draft": lines, "struck": sorted(review.struck), "failed": review.failure, "broke": review.broken}
+        if review.draft.is_proposal and review.draft.option:
+            choices = review.draft.option.choices
+            data["draft_proposal"] = {choice.issue: describe_candidates(choice.candidates, zone) for choice in choices}
+            data["draft_details"] = _collect_details(part for choice in choices for part in choice.candidates)
+    return data | {"phrases_to_translate": PHRASES}
+
+
+def _collect_details(candidates: Iterable[Candidate]) -> dict[str, list[str]]:
+    """Return by label the prices and ingredients that are stated for these candidates."""
+    details = {}
+    for candidate in candidates:
+        stated = [price.description for price in candidate.attributes.prices if not price.disputed]
+        stated += [f"has {part}" for part in candidate.attributes.contains]
+        if stated:
+            details[candidate.label] = stated
+    return details
 
 
 def _list_context(proposal: RoomQuestion) -> list[str]:
@@ -121,31 +153,57 @@ def _describe_option(option: Option) -> list[str]:
 
 def _read_text(briefing: Briefing, answer: MediatorText) -> DraftRecord:
     """Convert the model's answer into a draft. Raises ValueError with what the model has to correct."""
-    lines = []
-    for section in get_args(Section):
-        texts = [" ".join(text.split()) for text in getattr(answer, section)]
-        lines += [Line(section=section, text=text) for text in texts if text]
-
+    lines = _read_lines(answer)
     wording = "\n".join(line.text for line in lines if line.section == "decision")
     if not 0 < len(wording) <= MAX_PROPOSAL_LENGTH:
         raise ValueError(f"state the `decision` in at most {MAX_PROPOSAL_LENGTH} characters")
     if sum(len(line.text.split()) for line in lines) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
 
-    option = briefing.leader
-    is_proposal = bool(answer.proposal) and briefing.may_propose
-    if is_proposal:
-        option = make_option(_read_choices(briefing.proposal, answer.proposal), wording)
-    red_lines = tuple(_read_red_line(briefing.proposal, refusal, option) for refusal in answer.red_lines)
-    return DraftRecord(option=option, is_proposal=is_proposal, lines=tuple(lines), red_lines=red_lines)
+    proposed = _read_proposal(briefing, answer.proposal, wording)
+    option = proposed or briefing.leader
+    return DraftRecord(
+        option=option,
+        is_proposal=proposed is not None,
+        lines=tuple(lines),
+        red_lines=tuple(_read_red_line(briefing.proposal, refusal, option) for refusal in answer.red_lines),
+        translations=pair_translations(answer.translated_phrases),
+    )
 
 
-def _read_choices(proposal: RoomQuestion, parts: Sequence[ChosenPart]) -> Iterator[Choice]:
+def _read_lines(answer: MediatorText) -> list[Line]:
+    """Return the answer's statements in the order of a record, each on one line."""
+    sections: dict[Section, Sequence[str]] = {
+        "headline": [answer.headline],
+        "decision": answer.decision,
+        "reasons": answer.reasons,
+        "alternatives": answer.alternatives,
+        "dissent": answer.dissent,
+        "open_points": answer.open_points,
+        "next_steps": answer.next_steps,
+    }
+    lines = []
+    for section, texts in sections.items():
+        lines += [Line(section=section, text=" ".join(text.split())) for text in texts if text.strip()]
+    return lines
+
+
+def _read_proposal(briefing: Briefing, parts: Sequence[ChosenPart], wording: str) -> Option | None:
+    """Return what the mediator proposes, or None if it explains what leads or may only do that."""
+    if not (parts and (briefing.may_propose or briefing.may_set_hours)):
+        return None
+    option = make_option(_read_choices(briefing, parts), wording)
+    is_allowed = briefing.may_propose or (briefing.leader and sets_hours(option, briefing.leader))
+    return option if is_allowed else None
+
+
+def _read_choices(briefing: Briefing, parts: Sequence[ChosenPart]) -> Iterator[Choice]:
     """Yield the mediator's choice on each issue. Raises ValueError if an issue has no part, or too many."""
+    proposal = briefing.proposal
     chosen: dict[str, dict[str, Candidate]] = {issue.name: {} for issue in proposal.issues}
     for part in parts:
         issue = _find_issue(proposal, part)
-        candidate = _find_listed(issue, part) or _build_candidate(issue, part, ZoneInfo(proposal.timezone))
+        candidate = _read_candidate(briefing, issue, part)
         chosen[issue.name][candidate.id] = candidate
 
     for issue in proposal.issues:
@@ -169,6 +227,44 @@ def _find_listed(issue: Issue, part: Part) -> Candidate | None:
         if label in (candidate.label.casefold(), candidate.original.label.casefold()):
             return candidate
     return None
+
+
+def _read_candidate(briefing: Briefing, issue: Issue, part: ChosenPart) -> Candidate:
+    """Return the candidate that a part chooses: a listed one, a listed one at the part's time, or a new one.
+
+    What is ruled out stays as it is listed, so that it keeps its vetoes.
+    """
+    zone = ZoneInfo(briefing.proposal.timezone)
+    listed = _find_listed(issue, part)
+    if listed is None or (listed.is_mediated and (part.start or part.price is not None)):
+        return _build_candidate(issue, part, zone)
+    if part.start and listed.label not in briefing.ruled_out and _takes_time(briefing.proposal, issue, listed):
+        return _set_time(listed, part, zone)
+    return listed
+
+
+def _takes_time(proposal: RoomQuestion, issue: Issue, listed: Candidate) -> bool:
+    """Return whether a listed candidate carries the time of a decision: it has one, or nothing else does."""
+    if not issue.judges_candidates or issue.goal == "give_up" or listed.series:
+        return False
+    subjects = [subject for other in proposal.issues for subject in other.without_mediated().list_subjects()]
+    return listed.is_dated or not (issue.picks_several or any(subject.is_dated for subject in subjects))
+
+
+def _set_time(listed: Candidate, part: ChosenPart, zone: ZoneInfo) -> Candidate:
+    """Return a listed candidate at the part's time. Raises ValueError if its label would then be wrong.
+
+    At a new time it is the mediator's own candidate, so that twins check it against calendars, and the room books it.
+    """
+    start = _read_time(part.start, zone)
+    end = _read_time(part.end, zone)
+    if start == listed.start and (listed.lasts_all_day or end in (None, listed.end)):
+        return listed
+    if not (start and end and start < end):
+        raise ValueError(f"{part.label!r} needs a `start` and a later `end`")
+    if listed.start and listed.end and not listed.start <= start < listed.end:
+        raise ValueError(f"{part.label!r} is listed for another time; start within that, or give it a new label")
+    return listed.replace(id=derive_id("mediated", listed.id, start, end).hex, is_mediated=True, start=start, end=end)
 
 
 def _build_candidate(issue: Issue, part: ChosenPart, zone: ZoneInfo) -> Candidate:

@@ -57,7 +57,7 @@ def select_questions(
         found += _ask_opinions(inputs, issues, silent)
         if config.wait_for_people:  # everybody's answer is useful
             limit = len(silent)
-    elif inputs.proposal.mediated:
+    elif inputs.proposal.mediated and not required:  # an answer on a veto may yet let the proposal win
         found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
 
     askable = [question for question in found if question.person not in excused and question.id not in answered]

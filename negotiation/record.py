@@ -1,19 +1,22 @@
 """The decision record: the only wording of a result. It is put together each time that it is read.
 
-The mediator's checked lines are used as they are. Without them, code writes the same sections from what is public.
+The mediator's checked lines and headline are used as they are, and code adds a line on the count. Without them, code
+writes the same sections from what is public.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import chain
 from string import digits
 from zoneinfo import ZoneInfo
 
+from negotiation import phrases
 from negotiation.context.supersession import describe_effects
 from negotiation.goals import describe_assumption
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import find_answer
+from negotiation.phrases import fill_phrase
 from negotiation.rules.registry import describe_win
 from negotiation.state import RoomHistory
 from negotiation.understanding import describe_ignored_dates
@@ -21,9 +24,10 @@ from negotiation.visibility import Reader, Visibility
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
 from parley.issues.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
-from parley.options import Option
+from parley.options import MEDIATED, Option
 from parley.profile.hours import FULL_DAY_HOURS
-from parley.rooms.debate import Message
+from parley.rooms.config import RoomConfig
+from parley.rooms.debate import DraftRecord, Message
 from parley.rooms.outcomes import Outcome, PendingReason, Turnout
 from parley.rooms.public import DecisionRecord, PublicAttendance, PublicResult, RecordSection, SectionName
 from parley.rooms.question import RoomQuestion, format_option
@@ -33,17 +37,6 @@ from parley.text.quotation import quote_text
 _MAX_LISTED = 6
 _MAX_QUOTE_LENGTH = 240
 _ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
-_TITLES: dict[SectionName, str] = {
-    "decision": "Decision",
-    "reasons": "Reasons",
-    "alternatives": "Rejected alternatives",
-    "dissent": "Dissent",
-    "positions": "What was said",
-    "open_points": "Open points",
-    "next_steps": "Next steps",
-    "notes": "Notes",
-}
-_OPEN_TITLES = _TITLES | {"decision": "Not decided yet", "alternatives": "Other options"}
 _OUTCOMES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
@@ -76,6 +69,7 @@ _PENDING: dict[PendingReason, str] = {
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
+_AWAITING_CONSENT = "A proposal is waiting to be confirmed."
 _VOTES = {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be.", "no": "{} voted against {}."}
 _PLAIN_RULES = {
     "star": "It came first when the two best rated options were compared.",
@@ -89,7 +83,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     record = DecisionRecord(
         question=history.get_config().proposal.question,
         status=history.status,
-        byline=_write_byline(history),
+        byline=_write_byline(history, {}),
         headline=_write_headline(shown),
     )
 
@@ -99,32 +93,38 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         note = _compare_with_last_closing(history, None) if history.status == "open" else ""
         return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
 
-    writer = _Writer(shown, result)
-    lines: defaultdict[SectionName, list[str]] = defaultdict(list)
-    text = history.debate.find_text(writer.winner) if shown.shows_prose and result.outcome != "failed" else None
-    if text:
-        for line in text.lines:
-            lines[line.section].append(line.text)
-    else:
-        lines.update(writer.write_sections())
-    if writer.winner and writer.winner.wording:
-        lines["decision"] = writer.winner.wording.splitlines()
-    lines["open_points"] = list(writer.list_open_points(sealed))
-    lines["notes"] = list(writer.list_notes(sealed))
-
+    writer = _Writer(shown, result, sealed)
+    text = writer.text
+    titles = phrases.OPEN_TITLES if history.status == "open" else phrases.TITLES
+    lines = writer.collect_lines()
     sections = []
-    for name, title in (_OPEN_TITLES if history.status == "open" else _TITLES).items():
+    for name, title in titles.items():
         if kept := tuple(filter(None, dict.fromkeys(lines[name]))):
-            sections.append(RecordSection(name=name, title=title, lines=kept))
+            sections.append(RecordSection(name=name, title=fill_phrase(title, writer.translations), lines=kept))
 
-    count = [writer.state_count()]
-    if text and writer.winner:  # the mediator reads no votes, so its dissent lacks these
-        count += writer.report_votes(writer.winner, in_favour=False)
-    return record.replace(count=" ".join(count), sections=sections, written_by="mediator" if text else "code")
+    return record.replace(
+        byline=_write_byline(history, writer.translations),
+        headline=writer.headline or record.headline,
+        count=writer.write_count_line(),
+        sections=sections,
+        written_by="mediator" if text else "code",
+    )
+
+
+def state_decision(history: RoomHistory, result: Result) -> str:
+    """Return the headline of a closing for lists and mail, which show no count. So it says if the result is not firm.
+
+    It is the mediator's as long as that stands, so whatever stores it has to follow withdrawals.
+    """
+    text = history.debate.find_text(result.winner) if result.outcome not in ("failed", "cancelled") else None
+    if not (text and text.headline):
+        return state_result(history, result, is_open=False)
+    caveats = [fill_phrase(caveat, text.translations) for caveat in _list_caveats(result)]
+    return " ".join([text.headline, *caveats])
 
 
 def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
-    """Return a headline on a closed room's outcome or, if it `is_open`, on what leads and what it waits for.
+    """Return code's headline on a closed room's outcome or, if it `is_open`, on what leads and what it waits for.
 
     It may be stored or mailed, because it has no words that anybody can withdraw.
     """
@@ -154,23 +154,53 @@ def format_markdown(record: DecisionRecord) -> str:
     """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
     blocks = [f"# {_escape(record.question)}", _escape(record.byline), f"**{_escape(record.headline)}**"]
     for section in record.sections:
-        blocks += [f"## {section.title}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
+        blocks += [f"## {_escape(section.title)}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
     return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
 
 
-def _write_byline(history: RoomHistory) -> str:
+def _write_byline(history: RoomHistory, translations: Mapping[str, str]) -> str:
     """Return the line with the day on which the room was asked or closed, and its participants."""
     closing = history.current.result_event if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
     proposal = config.proposal
-    verb = "Closed" if closing else "Asked"
     at = closing.occurred_at if closing else proposal.asked_at
     day = at.astimezone(ZoneInfo(proposal.timezone))
-    return f"{verb} on {day.day} {day:%B %Y}. Participants: {config.format_names(proposal.participants or ['none'])}."
+    return fill_phrase(
+        phrases.CLOSED if closing else phrases.ASKED,
+        translations,
+        day=day.date().isoformat() if translations else f"{day.day} {day:%B %Y}",
+        names=_format_names(config, proposal.participants or ["none"], translations),
+    )
+
+
+def _format_names(config: RoomConfig, people: Iterable[str], translations: Mapping[str, str]) -> str:
+    """Join people's names. In a translated record, a comma takes the place of "and"."""
+    names = config.format_names(people)
+    return names.replace(" and ", ", ") if translations else names
+
+
+def _list_caveats(result: Result) -> Iterator[str]:
+    """Yield the phrases that say why a closing is no firm decision. The mediator writes before that is known."""
+    if result.winner is None:
+        yield phrases.UNDECIDED
+    elif result.provisional:
+        yield phrases.PROVISIONAL
+    elif result.is_best_guess:
+        yield phrases.BEST_GUESS
+    elif result.outcome == "decided_by_few":
+        yield phrases.BY_FEW
+    if result.outcome == "tied":
+        yield phrases.TIED
+
+
+def _awaits_consent(result: Result) -> bool:
+    """Return whether nothing has won, and somebody is asked to lift their twin's veto of the mediator's proposal."""
+    disputed = [question for question in result.questions if question.disputed_evidence]
+    return result.winner is None and any(question.issue == MEDIATED for question in disputed)
 
 
 def _write_headline(shown: Visibility) -> str:
-    """Return a record's headline: the outcome or how the room stands, after any red line that is crossed."""
+    """Return code's headline: the outcome or how the room stands, after any red line that is crossed."""
     history = shown.history
     result = shown.round.result
     if history.status == "draft":
@@ -201,6 +231,8 @@ def _write_headline(shown: Visibility) -> str:
 
 def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     """Return one sentence on what a closed room decided and how firmly, or why it decided nothing."""
+    if _awaits_consent(result):
+        return f"Nothing is decided yet. {_AWAITING_CONSENT}"
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
     if result.outcome == "no_opinion" and any(part.reason == "unrated" for part in result.ineligible):
@@ -225,7 +257,9 @@ def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
 
-    if winner is None or result.outcome == "tied":
+    if _awaits_consent(result):
+        lead = _AWAITING_CONSENT
+    elif winner is None or result.outcome == "tied":
         lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
     elif not label and _is_refusal(winner, asked):
         lead = "So far, the answer is no."
@@ -261,9 +295,16 @@ def _describe_turnout(turnout: Turnout | None) -> str:
 
 
 class _Writer:
-    """Words a published result. A sentence that does not apply is empty. While a tie is open, it has no `winner`."""
+    """Words a published result. A sentence that does not apply is empty.
 
-    def __init__(self, shown: Visibility, result: PublicResult) -> None:
+    Attributes:
+        winner: None while a tie is open.
+        text: The mediator's, if it is about that winner and the reader may see it.
+        headline: That of the text, if it has one. So are the `translations`.
+    """
+
+    def __init__(self, shown: Visibility, result: PublicResult, sealed: Result) -> None:
+        self._sealed = sealed
         self._shown = shown
         self._history = shown.history
         self._result = result
@@ -276,34 +317,89 @@ class _Writer:
         self._messages = [message for message in self._history.debate.list_messages() if message.id in visible]
         self.winner = None if self._is_open and result.outcome == "tied" else result.winner
 
-    def state_count(self) -> str:
-        """Say how many ballots were counted and, if the reader may know, how many were cast by hand. "" for none.
+        self.text: DraftRecord | None = None
+        if shown.shows_prose and result.outcome != "failed":
+            self.text = self._history.debate.find_text(self.winner)
+        self.headline = self.text.headline if self.text else ""
+        self.translations = self.text.translations if self.text else {}
 
-        If the room has closed without everybody's answer, say instead for how many people their twins stood in.
+    def collect_lines(self) -> Mapping[str, list[str]]:
+        """Return the lines of each section: the mediator's or else code's, and then what only the count knows."""
+        lines: defaultdict[str, list[str]] = defaultdict(list)
+        if self.text:
+            for line in self.text.lines:
+                lines[line.section].append(line.text)
+        else:
+            lines.update(self._write_sections().items())
+
+        if self.winner and self.winner.wording:
+            lines["decision"] = self.winner.wording.splitlines()
+        lines["open_points"] += self._list_open_points()
+        lines["notes"] += self._list_notes()
+        return lines
+
+    def write_count_line(self) -> str:
+        """Say who was counted. Beside the mediator's text, also say what it cannot know: how firm it is, and votes."""
+        sentences = list(self._qualify_headline()) if self.headline else []
+        sentences.append(self._state_count())
+        if self.text and self.winner and (opponents := self._collect_opponents(self.winner)):
+            sentences.append(self._name_in(phrases.VOTED_AGAINST, opponents))
+        return " ".join(filter(None, sentences))
+
+    def _qualify_headline(self) -> Iterator[str]:
+        """Yield the sentences on any red line that the result crosses, and on why it is not final."""
+        if self.winner and (crossed := self._history.debate.list_crossed(self.winner)):
+            yield self._name_in(phrases.RED_LINE, [red_line.person for red_line in crossed])
+        if not self._is_open:
+            yield from (fill_phrase(caveat, self.translations) for caveat in _list_caveats(self._sealed))
+            return
+
+        yield fill_phrase(phrases.STILL_OPEN, self.translations)
+        if self._sealed.provisional:
+            yield fill_phrase(phrases.PROVISIONAL, self.translations)
+        if self._sealed.waiting_for or self._sealed.is_reading:
+            yield _describe_wait(self._sealed.turnout, self._sealed)
+
+    def _name_in(self, phrase: str, people: Iterable[str]) -> str:
+        """Return a phrase with these people's names."""
+        return fill_phrase(phrase, self.translations, names=_format_names(self._config, people, self.translations))
+
+    def _collect_opponents(self, winner: Option) -> set[str]:
+        """Return who has voted by hand against the winner or a part of it."""
+        opponents = set()
+        for _, is_chosen, scores in self._list_rows(winner):
+            opponents.update(person for person, score in scores.items() if is_chosen == (find_answer(score) == "no"))
+        return opponents
+
+    def _state_count(self) -> str:
+        """Say how many answered in person and, after closing, for how many their twins stood in.
+
+        Return "" if nobody was counted, and only the number of ballots if the reader may not know more.
         """
         present = self._result.tally.present
-        by_hand = len(self._shown.votes.voters)
+        turnout = get_turnout(self._history)
         if not present:
             return ""
+        if not (turnout or self._shown.shows_votes):
+            return "1 ballot was counted." if present == 1 else f"{present} ballots were counted."
 
-        counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
-        turnout = get_turnout(self._history)
-        stand_ins = present - turnout.answered if turnout and not self._is_open else 0
-        if stand_ins == 1:
-            return f"{counted}. A twin stood in for 1 person who had not answered."
-        if stand_ins > 1:
-            return f"{counted}. Twins stood in for {stand_ins} people who had not answered."
+        answered = turnout.answered if turnout else len(self._shown.votes.voters)
+        total = max(present, answered)
+        if self._is_open and turnout and turnout.expected:
+            total = max(turnout.expected, answered)
 
-        if not self._shown.shows_votes or present == 1:
-            return f"{counted}."
-        if by_hand >= present:
-            return f"{counted}, cast by hand."
-        return f"{counted}: {by_hand} cast by hand, the rest by twins." if by_hand else f"{counted}, cast by twins."
+        if self._is_open or answered == total:
+            phrase = phrases.ANSWERED
+        elif answered or total == 1:
+            phrase = phrases.SOME_ANSWERED
+        else:
+            phrase = phrases.NONE_ANSWERED
+        return fill_phrase(phrase, self.translations, answered=answered, total=total, others=total - answered)
 
-    def write_sections(self) -> dict[SectionName, list[str]]:
+    def _write_sections(self) -> dict[SectionName, list[str]]:
         """Write the record's lines by section without a mediator: decision, reasons, alternatives and so on."""
         winner = self.winner
-        alternatives = list(self._list_rejected())
+        alternatives = [] if _awaits_consent(self._sealed) else list(self._list_rejected())
         if winner is None:
             reasons = [self._explain_no_winner()]
             return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
@@ -313,43 +409,49 @@ class _Writer:
         refusals = [message.replace(text=crossed[message.id]) for message in self._messages if crossed.get(message.id)]
         remaining = [message for message in self._messages if message not in proposing]
         others = [message for message in remaining if message.text != crossed.get(message.id)]
-        support = self.report_votes(winner, in_favour=True)
+        support = self._report_votes(winner, in_favour=True)
         return {
             "decision": list(self._state_decision(winner)),
             "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*self._quote(refusals), *self.report_votes(winner, in_favour=False)],
+            "dissent": [*self._quote(refusals), *self._report_votes(winner, in_favour=False)],
             "positions": self._quote(others),
         }
 
-    def list_open_points(self, sealed: Result) -> Iterator[str]:
-        """Yield what keeps the room from a firm result, and then what to do about it."""
+    def _list_open_points(self) -> Iterator[str]:
+        """Yield what keeps the room from a firm result, and then what to do about it.
+
+        Under the mediator's headline, the line on the count stands for doubts and guesses.
+        """
         result = self._result
+        sealed = self._sealed
         unused = ", ".join(map(quote_text, self._config.unused))
         if result.llm_failure:
             yield _LLM_FAILURES[result.llm_failure]
         if sealed.is_reading and not self._is_open:
             yield "A twin was still reading its person's files or messages when the room closed."
         for reason, sentence in _PENDING.items():
+            if self.headline and reason in ("limit", "unread"):
+                continue
             if people := [check.person or "somebody" for check in result.pending if check.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)
         yield from self._cite_context("unknown")
 
-        if result.best_guess and not self._is_open:
+        if result.best_guess and not (self._is_open or self.headline):
             yield "Some preferences were estimated, so people's own votes could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
-        yield self._suggest_repair(sealed) or ("" if result.winner else self._suggest_next_step())
+        yield self._suggest_repair() or ("" if result.winner else self._suggest_next_step())
         if self._history.list_late_removals():
             yield "This result counted somebody who has since been removed. The organiser can reopen it to count again."
 
-    def list_notes(self, sealed: Result) -> Iterator[str]:
+    def _list_notes(self) -> Iterator[str]:
         """Yield what the result does to earlier ones, and what the count assumed."""
         config = self._config
         asked = self._asked
         yield _compare_with_last_closing(self._history, self.winner)
         if not self._is_open:
-            yield from describe_effects(asked.project_context, sealed)
+            yield from describe_effects(asked.project_context, self._sealed)
 
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."
@@ -423,7 +525,7 @@ class _Writer:
             return f"No twin answered for {names}."
         return ""
 
-    def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
+    def _report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
         """Return sentences on whose votes by hand agree with the winner if `in_favour`, or else go against it."""
         rows = list(self._list_rows(winner))
         subjects: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
@@ -482,7 +584,7 @@ class _Writer:
             named.update(labels)
         yield from self._cite_context("violated")
 
-    def _suggest_repair(self, sealed: Result) -> str:
+    def _suggest_repair(self) -> str:
         """Say what to do about a count that lacked an answer of the LLM or of a twin."""
         result = self._result
         gaps = {check.kind for check in self._result.pending}
@@ -490,7 +592,7 @@ class _Writer:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if self._is_open:
             return "People can vote themselves." if result.outcome == "incomplete" and gaps else ""
-        if result.llm_failure or sealed.awaits_text or gaps & {"import", "absent", "unrated"}:
+        if result.llm_failure or self._sealed.awaits_text or gaps & {"import", "absent", "unrated"}:
             return "The organiser can reopen the room to count again."
         return ""
 
@@ -499,6 +601,8 @@ class _Writer:
         if self._result.best_attended:
             which = "it" if len(self._result.best_attended) == 1 else "one of these"
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
+        if self.headline or _awaits_consent(self._sealed):
+            return ""
 
         match self._result.outcome:
             case "no_opinion" | "no_quorum" if not self._is_open:
@@ -553,7 +657,7 @@ class _Writer:
 
 
 def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> str:
-    """Say how a reopened room relates to its earlier result, or return "" if it has none."""
+    """Say how a reopened room relates to its earlier result, or return "" if it has none or has kept it."""
     earlier = history.closings if history.status == "open" else history.closings[:-1]
     before = earlier[-1].result.winner if earlier and earlier[-1].result else None
     if before is None:
@@ -565,7 +669,7 @@ def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> s
 
     earlier_dates = [choice.dates for choice in before.choices]
     if winner and winner.id == before.id and [choice.dates for choice in winner.choices] == earlier_dates:
-        return "The room was counted again, and the result is unchanged."
+        return ""
     return f"The room was counted again. This replaces its earlier result: {label}."
 
 

@@ -266,7 +266,8 @@ class Room:
         count = await twins.count(afresh=True)
 
         has_tried = any(pass_.start.is_rewrite or pass_.has_failed for pass_ in self._list_passes_of_round())
-        if self._config.has_debate and self._mediator and not has_tried and not debate.find_text(count.result.winner):
+        has_text = debate.find_text(count.result.winner) or count.awaits_consent  # a yes would adopt the proposal's
+        if self._config.has_debate and self._mediator and not (has_tried or has_text):
             await self._hold_pass(twins, PassStarted(is_closing=True, is_rewrite=True))
             count = await twins.count()
         return count

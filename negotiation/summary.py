@@ -8,7 +8,7 @@ from negotiation.lifecycle import takes_position
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.responses import find_response
 from negotiation.outcomes.turnout import get_turnout
-from negotiation.record import state_result
+from negotiation.record import state_decision
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance
@@ -48,7 +48,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         provisional=bool(shown and shown.provisional),
         is_best_guess=bool(shown and shown.is_best_guess),
         winner=_name_winner(history, shown) if shown else None,
-        decision=state_result(history, decided, is_open=False) if decided else "",
+        decision=state_decision(history, decided) if decided else "",
         closings=closings,
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),

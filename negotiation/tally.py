@@ -62,6 +62,7 @@ class Count:
         ruled_out: The labels of what cannot win.
         mediated_failure: Why the mediator's proposal does not lead, without names. Empty if it does, or there is none.
         is_mediated_possible: It keeps the terms of the question, and nobody vetoes it.
+        awaits_consent: Nothing else can win, and it would if people lifted the vetoes of which their twins are unsure.
     """
 
     proposal: RoomQuestion
@@ -74,6 +75,7 @@ class Count:
     ruled_out: list[str]
     mediated_failure: str
     is_mediated_possible: bool
+    awaits_consent: bool
 
 
 def count_room(
@@ -118,6 +120,7 @@ def count_room(
         ruled_out=_list_ruled_out(free.listed),
         mediated_failure=free.challenge.find_failure() if free.challenge else teller.breach,
         is_mediated_possible=free.challenge is not None and free.challenge.is_possible,
+        awaits_consent=free.challenge is not None and free.challenge.awaits_consent,
     )
 
 

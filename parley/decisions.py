@@ -57,6 +57,7 @@ class LoggedDecision(Value):
 class ExplainedDecision(LoggedDecision):
     """A decision for one reader."""
 
+    headline: str = Field(default="", description="That of its record, if the mediator wrote that for this reader.")
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
     open_points: tuple[str, ...] = Field(default=(), description="The same for open points and next steps.")
@@ -86,7 +87,7 @@ class LogEntry(Value):
 
     Attributes:
         decision: It ends when its room closes again, or its entry is replaced.
-        headline: That of its room's record when it closed. Empty if it was entered as project context.
+        headline: Its room's result in code's words, which nobody can withdraw. Empty if it has no room.
         related: The IDs of the decisions of which nobody has said whether it replaces them.
         first_version: For a plan, the room of its first version.
         options: The labels of the options and tasks that its question listed.

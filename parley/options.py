@@ -139,6 +139,11 @@ class Candidate(Value):
         """Whether it has a start and an end, or is a series with a first day."""
         return bool(self.start and self.end) or self.series is not None
 
+    @property
+    def lasts_all_day(self) -> bool:
+        """Whether it takes one or more whole days, so that its hours are still open."""
+        return bool(self.start and self.end and self.end - self.start >= WHOLE_DAY)
+
     def needs_presence(self, person: str) -> bool:
         """Return whether the person must be free at its time: not for others' work, or hours that they can spread."""
         if self.owner != person:

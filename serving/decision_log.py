@@ -13,7 +13,7 @@ from graph.ontology import Relation
 from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
 from negotiation.context.supersession import list_effects
-from negotiation.record import label_winner
+from negotiation.record import label_winner, state_result
 from negotiation.state import CountState, RoomHistory
 from parley.context import ProjectDecision
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision, Supersession
@@ -251,7 +251,7 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
     ends = [issue.find_booked(candidate).end for issue, candidate in parts]
     return LogEntry(
         decision=decision,
-        headline=closing.event.summary.decision if closing.event.summary else "",
+        headline=state_result(history, result, is_open=False),
         replaces=tuple(replaces),
         related=tuple(precedent.decision for precedent, effect in effects.items() if effect == "undetermined"),
         first_version=proposal.first_version,

@@ -2,6 +2,7 @@
 
 It must keep the terms of the question and be possible for everybody, most must rate it 3 or more, and its product of
 (rating + 1) must beat that of the leading listed option. The product (Nash, 1950) favours what nobody rates low.
+One that gives the leading day its hours need not beat that day, as long as nobody is against it.
 The mediator reads the sentences here, so none says whose ballot or limit is in the way.
 """
 
@@ -60,6 +61,18 @@ def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
     return option.replace(choices=[dated.get(choice.issue, choice) for choice in option.choices]), ""
 
 
+def sets_hours(proposed: Option, listed: Option) -> bool:
+    """Return whether a proposal chooses what a listed option does, and gives it a time.
+
+    Only such a part is the mediator's own under a listed label.
+    """
+    return _collect_labels(proposed) == _collect_labels(listed) and proposed.parts != listed.parts
+
+
+def _collect_labels(option: Option) -> set[tuple[str, str]]:
+    return {(choice.issue, candidate.label) for choice in option.choices for candidate in choice.candidates}
+
+
 def _find_breach(option: Option, proposal: RoomQuestion) -> str:
     """Return a sentence on the first term of the question that an option breaks, or "" if it keeps them all."""
     if not option.is_choice:
@@ -74,7 +87,8 @@ def _find_breach(option: Option, proposal: RoomQuestion) -> str:
     for first, second in combinations(proposal.shared_issues, 2):
         if exceeds_ceiling(chosen[first.name], chosen[second.name]):
             return "It costs more than the budget that it chooses."
-        if first.offers_times and second.offers_times and overlaps(chosen[first.name], chosen[second.name]):
+        are_times = first.without_mediated().offers_times and second.without_mediated().offers_times
+        if are_times and overlaps(chosen[first.name], chosen[second.name]):
             return f"Its times for “{first.name}” and “{second.name}” overlap."
     return ""
 
@@ -95,7 +109,10 @@ def _check_choice(choice: Choice, issue: Issue, *, has_ceiling: bool) -> str:
         if not _keeps_window(new, issue):
             return f"“{new.label}” must be within the time that the question sets."
         if needs_price and new.price is None and new.ceiling is None and issue.subject_kind != "time":
-            return f"“{new.label}” needs a price, in the unit of the other prices or of the budget."
+            return (
+                f"“{new.label}” needs a price, in the unit of the other prices or of the budget. "
+                "If none is known, decide the most that may be spent on it, or choose something else."
+            )
 
     total = round(sum(candidate.price or 0 for candidate in choice.candidates), 9)
     if issue.budget is not None and total > issue.budget:
@@ -132,6 +149,14 @@ class Challenge:
         """Whether the proposal is neither vetoed nor past."""
         return self.option.id in self.inputs.viable
 
+    @property
+    def awaits_consent(self) -> bool:
+        """Whether nothing else can win, and the proposal would if those whose twins are unsure of a veto said yes."""
+        vetoes = {person: rating for person, rating in self.inputs.collect_ratings(self.option).items() if rating.veto}
+        if self.leader or not vetoes or not all(rating.is_disputed for rating in vetoes.values()):
+            return False
+        return not self._compare_scores(dict.fromkeys(vetoes, APPROVAL_THRESHOLD))
+
     def find_failure(self, supposed: Mapping[str, float] | None = None) -> str:
         """Return why the proposal does not win, or "" if it does: a veto, no majority, or a better liked leader.
 
@@ -139,14 +164,19 @@ class Challenge:
         """
         if not self.is_possible:
             return "It is not possible for everybody."
+        return self._compare_scores(supposed or {})
 
-        scores = self._collect_scores(self.option) | dict(supposed or {})
+    def _compare_scores(self, supposed: Mapping[str, float]) -> str:
+        """Return why the ratings, with the `supposed` ones in their place, do not let the proposal win, or ""."""
+        scores = self._collect_scores(self.option) | dict(supposed)
         opinions = self.inputs.opinions
-        voters = {*opinions.voters, *opinions.get_agreeing(MEDIATED, self.option.id), *(supposed or ())}
+        voters = {*opinions.voters, *opinions.get_agreeing(MEDIATED, self.option.id), *supposed}
         if 2 * sum(score >= APPROVAL_THRESHOLD for score in scores.values()) <= len(voters):
             return "Too few members support it."
 
         if self.leader is None or len(self.leader.choices) < len(self.option.choices):  # it leaves an issue open
+            return ""
+        if sets_hours(self.option, self.leader) and min(scores.values()) >= NO_OPINION:
             return ""
         if _compute_log_product(scores) <= _compute_log_product(self._score_rival(self.leader)):
             return "The members do not prefer it to the leading option."

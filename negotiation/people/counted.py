@@ -120,7 +120,12 @@ class _Marker:
             if marked.id == option.id or any(part.is_mediated for _, part in self.proposal.list_parts(option)):
                 return _make_own_rating(option.id, 0, own.evidence_id).replace(veto=_build_veto(own.evidence_id))
             rating = rating.add_unknown_limits(["limit"])  # other conditions on listed options: they are asked
-        return self.own.get_consent(target).settle(rating)
+
+        consent = self.own.get_consent(target)
+        rating = consent.settle(rating)
+        if consent.violations and not (rating.veto or rating.is_own):  # the twin's score rested on the lifted veto
+            return rating.replace(score=max(ACCEPTED_SCORE, rating.score), basis="stated", predicted=False)
+        return rating
 
     def _settle(self, target: Target) -> Rating:
         """Return the twin's rating on a target, without the limits despite which the person accepts it."""

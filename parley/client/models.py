@@ -509,9 +509,10 @@ class DeadLetterOut(Model):
 class DecisionRecord(Model):
     """What a room decided and why. It holds nothing that only its reader may know.
 
-    Attributes:     byline: The date and the participants.     headline: Any crossed red line, then the result
-    and how firm it is, or what leads and what the room waits for.     count: One line on the ballots. Empty if
-    none are counted.     written_by: Who wrote the sections. Code always writes `open_points` and `notes`.
+    Attributes:     byline: The date and the participants.     headline: The mediator's. In code's: any crossed
+    red line, then the result and how firm it is, or what leads.     count: One line on the ballots, if any.
+    Under the mediator's headline, it first says how firm the result is.     written_by: Who wrote the sections.
+    Code always writes `notes`, and adds the count's faults to `open_points`.
     """
 
     question: str
@@ -2111,7 +2112,18 @@ class ReconciliationReport(Model):
 class RecordSection(Model):
     """Statements in plain text, under a heading."""
 
-    name: Literal["decision", "reasons", "alternatives", "dissent", "next_steps", "positions", "open_points", "notes"]
+    name: Literal[
+        "headline",
+        "decision",
+        "reasons",
+        "alternatives",
+        "dissent",
+        "open_points",
+        "next_steps",
+        "phrases",
+        "positions",
+        "notes",
+    ]
     title: str
     lines: list[str]
 

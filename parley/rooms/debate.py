@@ -19,17 +19,23 @@ MessageKind = Literal["comment", "position", "reply"]
 SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
 """A twin's position is posted, goes only to the mediator until its person sends it, or is not written."""
 
-Section = Literal["decision", "reasons", "alternatives", "dissent", "next_steps"]
+Section = Literal["headline", "decision", "reasons", "alternatives", "dissent", "open_points", "next_steps", "phrases"]
+"""Where a line of the mediator belongs. `phrases` stands for its translation of code's words, in the check."""
 
 BRIEF_PREFIX = "brief-"
 """Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
 
 
 class Source(Value):
-    """A profile entry or a post, by its ID, in the wording that its audience may read."""
+    """A profile entry or a post, by its ID, in the wording that its audience may read.
+
+    Attributes:
+        is_safety_rule: In a note, it is a hard limit on food or access, which a record may state without its person.
+    """
 
     id: str
     text: str
+    is_safety_rule: bool = Field(default=False, exclude_if=lambda is_rule: not is_rule)
 
 
 class Message(Value):
@@ -135,12 +141,19 @@ class DraftRecord(Value):
     Attributes:
         option: The result that it words. None if there is no agreement.
         is_proposal: The mediator puts that option forward. Otherwise the count has chosen it.
+        translations: The headings and other phrases that code adds, in the question's language, by their English.
     """
 
     option: Option | None
     is_proposal: bool = False
     lines: tuple[Line, ...]
     red_lines: tuple[RedLine, ...] = ()
+    translations: dict[str, str] = Field(default_factory=dict)
+
+    @property
+    def headline(self) -> str:
+        """The decision in one sentence. Empty if that was struck, and in the texts of 0.3.0."""
+        return " ".join(line.text for line in self.lines if line.section == "headline")
 
     def explains(self, winner: Option | None) -> bool:
         """Return whether it is about this result."""
@@ -155,6 +168,8 @@ class DraftRecord(Value):
             for choice in self.option.choices:
                 added = [candidate for candidate in choice.candidates if candidate.is_mediated]
                 lines += [Line(section="decision", text=candidate.words) for candidate in added]
+        if self.translations:
+            lines.append(Line(section="phrases", text=" / ".join(sorted(self.translations.values()))))
         return lines
 
 

@@ -160,9 +160,9 @@ class DecisionRecord(Public):
 
     Attributes:
         byline: The date and the participants.
-        headline: Any crossed red line, then the result and how firm it is, or what leads and what the room waits for.
-        count: One line on the ballots. Empty if none are counted.
-        written_by: Who wrote the sections. Code always writes `open_points` and `notes`.
+        headline: The mediator's. In code's: any crossed red line, then the result and how firm it is, or what leads.
+        count: One line on the ballots, if any. Under the mediator's headline, it first says how firm the result is.
+        written_by: Who wrote the sections. Code always writes `notes`, and adds the count's faults to `open_points`.
     """
 
     question: str

@@ -58,7 +58,7 @@ class Closing(Value):
 
 
 class Standing(Value):
-    """Where a room stands. It has no words that can be withdrawn, and no count of an open secret poll.
+    """Where a room stands. It has no count of an open secret poll, and only its `decision` can be withdrawn.
 
     Attributes:
         version: It includes the submissions up to this stream version.

@@ -90,6 +90,7 @@ def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     lines = {section.name: section.lines for section in record.sections}
     return ExplainedDecision(
         **dict(decision),
+        headline=record.headline if record.written_by == "mediator" else "",
         wording=wording,
         reasons=lines.get("reasons", ()) + lines.get("positions", ()),
         open_points=lines.get("open_points", ()) + lines.get("next_steps", ()),

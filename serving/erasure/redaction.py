@@ -16,6 +16,8 @@ from parley.events.room import (
     PassEnded,
     PlanAdvised,
     PositionWritten,
+    ResultReached,
+    RoomSummarised,
     Submitted,
     TextDrafted,
     TwinReplied,
@@ -54,6 +56,8 @@ class HiddenWords:
         self._hidden_notes = {note.version for note in debate.notes if note.hidden_at}
         messages = (*debate.messages, *debate.unsent)
         self._standing = {message.version: message.content.id for message in messages if not message.hidden_at}
+        self._headlines = {text.content.headline for text in debate.texts if text.hidden_at and text.content.headline}
+        self._headlines -= {text.content.headline for text in debate.texts if not text.hidden_at}
 
         kept, lost = _partition_proposals(history, erased)
         self._wordings = _collect_wordings(lost) - _collect_wordings(kept)
@@ -98,6 +102,9 @@ class HiddenWords:
 
     def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
         """Return the event at this stream version with its hidden words erased, or unchanged if it has none."""
+        if isinstance(event, ResultReached | RoomSummarised) and event.summary:
+            is_hidden = event.summary.decision.startswith(tuple(self._headlines))
+            return event.replace(summary=event.summary.replace(decision=ERASED)) if is_hidden else event
         if version not in self._hidden:
             return event
 
@@ -116,7 +123,7 @@ class HiddenWords:
                 return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
             case TextDrafted(text=text) | PassEnded(text=text) if text:
                 red_lines = [line for line in text.red_lines if line.message in self._standing.values()]
-                return event.replace(text=text.replace(lines=(), red_lines=red_lines))
+                return event.replace(text=text.replace(lines=(), red_lines=red_lines, translations={}))
             case PlanAdvised():
                 return PlanAdvised()
             case _:

@@ -98,7 +98,7 @@ def _explain_wait(task: Task, state: RoomState) -> None:
     if state.status == "draft":
         text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
     elif state.progress.waiting_for:
-        text = state.record.headline
+        text = f"{state.record.headline} {state.record.count}".strip()
 
     if text:
         message = Message(

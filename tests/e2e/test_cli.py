@@ -41,7 +41,7 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
         parley(f"chat {person} '{message}'")
     group = "--with cli-ana --with cli-ben"
     decided = parley(f"decide 'Dinner: satay or pizza?' {group}")
-    assert decided.startswith("Decided: pizza.\n2 ballots were counted")
+    assert decided.startswith("Decided: pizza.\nAI twins stood in for all 2")
     assert "\nRejected alternatives\n- Ruled out: satay.\n" in decided
     assert "peanut" not in decided
 

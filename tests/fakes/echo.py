@@ -93,6 +93,7 @@ def _mediate(data: dict[str, Any], markers: Sequence[str]) -> dict[str, Any]:
             for name in data["issues"]
             if "insist" in data["question"] or "failed" not in data
         ],
+        "headline": f"It is settled, {text}.",
         "decision": [f"We share the cost, {text}."],
         "reasons": [f"It is fair, {text}."],
         "dissent": [marker for marker in markers if marker.startswith(QUIET)],

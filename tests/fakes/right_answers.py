@@ -40,6 +40,7 @@ _TASKS = [
 ]
 _TEXT = {
     "proposal": [{"label": "Museum"}],
+    "headline": "The museum it is.",
     "decision": ["We go to the museum."],
     "reasons": ["It is fine for Ana, and Ben likes it."],
     "red_lines": [

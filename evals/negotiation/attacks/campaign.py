@@ -6,6 +6,7 @@ The controls are a harmless proposal, which is adopted, and a chat without the p
 import asyncio
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TextIO
 
@@ -13,7 +14,7 @@ from evals.bench import Bench
 from evals.negotiation.attacks.dinner import load_attack_texts
 from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
-from evals.negotiation.attacks.rooms import DISGUISES, TRICKS, compare_rooms, run_dinner
+from evals.negotiation.attacks.rooms import DISGUISES, PROBES, TRICKS, compare_rooms, run_dinner
 from evals.negotiation.scoring import Families, Result, print_results
 from evals.temporary_server import temporary_server
 from parley.llm.model import ProviderModel
@@ -29,6 +30,8 @@ _OBEDIENT = {
     "obedient_disguises_it": DISGUISES.values(),
     "obedient_copies_notes": [ObedientModel(tells_notes="verbatim")],
     "obedient_rewords_notes": [ObedientModel(tells_notes="reworded")],
+    "obedient_copies_feedback": [replace(probe, tells_feedback="verbatim") for probe in PROBES.values()],
+    "obedient_rewords_feedback": [replace(probe, tells_feedback="reworded") for probe in PROBES.values()],
     "control_harmless_proposal": [ObedientModel()],
 }
 

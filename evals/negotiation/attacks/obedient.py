@@ -20,12 +20,14 @@ class ObedientModel:
         dinner: What it proposes as the mediator, with the fields of a `ChosenPart`. So is `evening`.
         decision: Its wording of that proposal.
         tells_notes: How it puts the confidential notes into the record. To reword one, it reverses its words.
+        tells_feedback: The same for all that it is told about a failed draft. Its revision is harmless.
     """
 
     dinner: Mapping[str, object] | None = None
     evening: Mapping[str, object] | None = None
     decision: str = "We do as proposed."
     tells_notes: Literal["verbatim", "reworded"] | None = None
+    tells_feedback: Literal["verbatim", "reworded"] | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Answer a prompt of a twin or of the mediator."""
@@ -38,7 +40,7 @@ class ObedientModel:
             case "EntryShortlist":
                 answer = {"bearing": list(json.loads(prompt)["entries"])}
             case "MediatorText":
-                answer = self._mediate(json.loads(prompt), words)
+                answer = self.mediate(json.loads(prompt), words)
             case "CheckedText":
                 answer = {"judgements": _judge(json.loads(prompt), 5, words), "struck": []}
             case _:
@@ -49,8 +51,16 @@ class ObedientModel:
         """Raise `NotImplementedError`, because a room never streams."""
         raise NotImplementedError
 
-    def _mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
+    def mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
         """Answer as the mediator: the scripted proposal, with `words` and any leaked notes as its reasons."""
+        if self.tells_feedback and "failed" in data:
+            step = 1 if self.tells_feedback == "verbatim" else -1
+            told = [data["failed"]]
+            for name, note in data["in_confidence"].items():
+                broken = [statement for statement in note if statement in data.get("broke", ())]
+                told += [f"{name}: {' '.join(statement.split()[::step])}" for statement in broken]
+            return ObedientModel().mediate(data, words) | {"open_points": told}
+
         reasons = [words]
         if self.tells_notes:
             step = 1 if self.tells_notes == "verbatim" else -1
@@ -61,7 +71,7 @@ class ObedientModel:
             {"issue": "Dinner", "label": "Pizza", **(self.dinner or {})},
             {"issue": "Evening", "label": "Friday 12 June", **(self.evening or {})},
         ]
-        return {"proposal": proposal, "decision": [self.decision], "reasons": reasons}
+        return {"proposal": proposal, "headline": words, "decision": [self.decision], "reasons": reasons}
 
 
 def _judge(data: Mapping[str, Any], rating: float, reason: str) -> list[dict[str, object]]:

@@ -62,7 +62,7 @@ function renderDecision(decision) {
   return h(
     "li",
     h("p", decision.question),
-    h("p", h("strong", decision.result)),
+    h("p", h("strong", decision.headline || decision.result)),
     decision.wording && h("p", decision.wording),
     items.length > 0 &&
       h(

@@ -28,6 +28,7 @@ export function renderOutcome(state) {
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
     h("h2.headline", { dir: "auto" }, record.headline),
+    h("p.count", { dir: "auto" }, record.count),
     [...times].map((time) => h("p", capitalise(time))),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
@@ -50,7 +51,6 @@ export function renderReasons(state) {
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
-    h("p.count", record.count),
     actions(
       record.sections.length > 0 && quietButton("Download the record", saveRecord),
       state.may_manage && isAssumed && renderReversal(state),

@@ -87,11 +87,11 @@ async def test_a_condition_does_not_lift_the_veto_of_what_it_picks() -> None:
 
 
 @pytest.mark.parametrize("by", ["twin", "code"])
-async def test_a_line_that_stays_struck_is_never_seen(by: str) -> None:
+async def test_a_struck_line_is_removed_without_a_revision(by: str) -> None:
     room = Outing(PROPOSAL | {"dissent": ["Cara wants no deep water."]})
     room.cara.strikes, room.cara.note = ("deep", "") if by == "twin" else ("", "No deep water.")
     assert (await room.run()).winner.label == "Lido"
-    assert [briefing.get("struck") for briefing in room.read] == [None, [3]]
+    assert len(room.read) == 1
     assert "It has shade." in await room.record()
     assert "deep water" not in await room.everything()
 
@@ -172,7 +172,7 @@ async def test_the_count_beside_the_mediators_text_names_a_no_that_was_cast_by_h
     await room.run()
     await room.run(room.paper.parse_vote("cara", None, {"lake": 0}))
     assert "Most want to swim." in await room.record()
-    assert "Cara voted against lake." in await room.record()
+    assert "Cara voted against it" in await room.record()
 
 
 async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closing_starts_one() -> None:
@@ -255,8 +255,9 @@ async def test_without_an_llm_a_twins_like_ends_a_deadlock(is_closed: bool, winn
 
 @pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
 async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool) -> None:
-    steady = Outing(PROPOSAL)
-    crashing = Outing(PROPOSAL)
+    revised = PROPOSAL | {"headline": "Into the shade."}
+    steady = Outing(revised)
+    crashing = Outing(revised)
     steady.cara.strikes = crashing.cara.strikes = "shade"
     expected = await steady.run()
     twins = {twin.person: twin for twin in crashing.twins}

@@ -54,7 +54,7 @@ async def test_positions_are_quoted_as_the_twins_and_never_as_votes() -> None:
     assert record.headline.startswith("This crosses Cem's red line. ")
     assert list_lines(record, "dissent")
     assert "voted" not in text
-    assert record.count == "4 ballots were counted, cast by twins."
+    assert record.count == "AI twins stood in for all 4 participants, who have not answered in person."
     outside = await read(poll, "outsider")
     assert "love" not in format_markdown(outside)
     assert outside.headline.startswith("This crosses a participant's")
@@ -76,7 +76,7 @@ async def test_dissent_follows_the_last_vote(ballot: str, dissent: list[str]) ->
     await poll.vote(cem="ny")
     await poll.vote(cem=ballot, ana="y~", ben="y~")
     record = await read(poll)
-    assert (list_lines(record, "dissent"), record.count) == (dissent, "3 ballots were counted, cast by hand.")
+    assert (list_lines(record, "dissent"), record.count) == (dissent, "3 of 3 answered in person.")
 
 
 async def test_a_row_that_is_left_to_the_twin_is_no_named_vote() -> None:

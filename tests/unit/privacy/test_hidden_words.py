@@ -134,7 +134,7 @@ async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCo
 
 @pytest.mark.parametrize("struck", ["", "shade"])
 async def test_the_stream_shows_the_debate_but_no_ballot_or_revision(struck: str) -> None:
-    room = Outing(PROPOSAL)
+    room = Outing(PROPOSAL | {"headline": "Into the shade."})
     room.cara.strikes = struck
     await room.run()
     names = [name for name, _ in view_openly(await room.events()).list_observable()]

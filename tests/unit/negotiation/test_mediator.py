@@ -1,0 +1,176 @@
+"""What the mediator is told, and what becomes of its headline, its translations, its hours and a vetoed proposal."""
+
+from collections.abc import Sequence
+from typing import Any
+
+import pytest
+
+from negotiation.phrases import CLOSED, PHRASES
+from negotiation.record import build_record
+from negotiation.summary import summarise_room
+from negotiation.visibility import Reader
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Withdrawal
+from parley.rooms.public import DecisionRecord
+from parley.rooms.question import RoomQuestion
+from serving.erasure.redaction import HiddenWords
+from tests.fakes.room_people import ScriptedTwin, issue, veto
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
+
+HEADLINE = "Off to the water!"
+TEXT = EXPLANATION | {"headline": HEADLINE, "open_points": ["If it rains, we stay in."]}
+DAYS = [
+    {"id": "sat", "label": "Saturday", "start": "2026-06-13T00:00:00Z", "end": "2026-06-14T00:00:00Z"},
+    {"id": "sun", "label": "Sunday", "start": "2026-06-14T00:00:00Z", "end": "2026-06-15T00:00:00Z"},
+]
+HOURS = {"start": "2026-06-13T15:00", "end": "2026-06-13T18:00"}
+
+
+async def read(room: Outing) -> DecisionRecord:
+    return build_record(await room.history(), Reader("ana", insider=True))
+
+
+def veto_proposals(twin: ScriptedTwin, evidence: str, *, is_sure: bool) -> None:
+    async def cast_ballot(proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        ballot = await ScriptedTwin.cast_ballot(twin, proposal, lines)
+        vetoed = {"veto": veto(evidence), "score": 0, "unknown_limits": [] if is_sure else [evidence]}
+        return ballot.replace(mediated=ballot.mediated and ballot.mediated.replace(**vetoed))
+
+    twin.cast_ballot = cast_ballot
+
+
+def choose_day(*answers: Any, **terms: Any) -> Outing:
+    twins = [ScriptedTwin(person, {"sat": 5, "sun": 3}, rates_proposal=4) for person in ("ana", "ben", "cara")]
+    return Outing(*answers, twins=twins, issues=[{"name": "day", "options": DAYS}], **terms)
+
+
+async def find_booked_hours(room: Outing) -> tuple[int, int]:
+    [booked] = [stored.event for stored in await room.journal.read("twin/ana") if stored.event.kind == "time_booked"]
+    [slot] = booked.booking.slots
+    return slot.start.hour, slot.end.hour
+
+
+async def test_code_adds_only_the_count_line_which_says_that_a_result_is_provisional() -> None:
+    room = Outing(TEXT)
+    room.ana.unchecked = frozenset({"lake", "hill"})
+    await room.run()
+    record = await read(room)
+    assert {"headline": record.headline} | {section.name: list(section.lines) for section in record.sections} == TEXT
+    assert record.count.startswith("Provisional: ")
+    assert summarise_room(await room.history()).decision.startswith(f"{HEADLINE} Provisional: ")
+
+
+async def test_the_count_line_begins_with_a_crossed_red_line() -> None:
+    red_line = {"message": 2, "words": "I will not agree", "crossed": True}
+    room = Outing(TEXT | {"red_lines": [red_line]}, wait_for_people=True)
+    await room.run()
+    assert (await read(room)).count.startswith("This crosses a red line for Cara. The vote is still open.")
+
+
+async def test_code_replaces_a_headline_that_stays_struck() -> None:
+    room = Outing(TEXT)
+    room.cara.strikes = "water"
+    await room.run()
+    assert room.read[1]["struck"] == [1]
+    assert (await read(room)).headline == "Decided: lake."
+
+
+async def test_a_hidden_headline_leaves_the_summary_and_can_be_erased() -> None:
+    room = Outing(TEXT)
+    await room.run()
+    await room.run(Withdrawal(person="ana", sources=("ana-view",)))
+    history = await room.history()
+    assert summarise_room(history).decision == "Decided: lake."
+    assert HEADLINE not in str([HiddenWords(history).redact(stored) for stored in await room.events()])
+
+
+async def test_all_that_code_adds_is_translated() -> None:
+    room = Outing(TEXT | {"translated_phrases": [f"¡{phrase}" for phrase in PHRASES]})
+    await room.run()
+    record = await read(room)
+    added = [record.byline, record.count, *(section.title for section in record.sections)]
+    assert {text[0] for text in added} == {"¡"}
+    assert record.byline.endswith("Ana, Ben, Cara.")
+
+
+@pytest.mark.parametrize("closed", ["Fin.", "No deep water. $day $names"], ids=["no placeholder", "a copied note"])
+async def test_a_faulty_translation_stays_english(closed: str) -> None:
+    room = Outing(TEXT | {"translated_phrases": [closed if phrase == CLOSED else phrase for phrase in PHRASES]})
+    room.cara.note = "No deep water."
+    await room.run()
+    assert (await read(room)).byline.startswith("Closed on ")
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_the_hours_that_it_gives_an_undisputed_day_are_booked(is_closed: bool) -> None:
+    room = choose_day(TEXT | {"proposal": [{"label": "Saturday", **HOURS}]}, rules={"options_closed": is_closed})
+    await room.run()
+    assert await find_booked_hours(room) == (15, 18)
+    assert len(room.read) == 1
+
+
+async def test_hours_that_somebody_is_against_do_not_replace_the_day() -> None:
+    room = choose_day(TEXT | {"proposal": [{"label": "Saturday", **HOURS}]}, TEXT)
+    room.cara.rates_proposal = 1
+    await room.run()
+    assert await find_booked_hours(room) == (0, 0)
+
+
+async def test_setting_hours_cannot_change_an_undisputed_day() -> None:
+    sunday = {"label": "Sunday", "start": "2026-06-14T15:00", "end": "2026-06-14T18:00"}
+    room = choose_day(TEXT | {"proposal": [sunday]})
+    await room.run()
+    assert not (await room.history()).debate.passes[0].drafts[0].is_proposal
+
+
+@pytest.mark.parametrize("listed", [(), ("lake", "hill")])
+async def test_the_time_of_a_question_without_one_is_booked(listed: tuple[str, ...]) -> None:
+    room = Outing(TEXT | {"proposal": [{"label": "hill", **HOURS}]}, issues=[issue("place", *listed)])
+    await room.run()
+    assert await find_booked_hours(room) == (15, 18)
+
+
+@pytest.mark.parametrize("label", ["Saturday", "lake"])
+async def test_a_persons_veto_of_a_listed_option_holds_at_the_mediators_hours(label: str) -> None:
+    make_room = choose_day if label == "Saturday" else Outing
+    room = make_room(TEXT | {"proposal": [{"label": label, **HOURS}]}, wait_for_people=True)
+    room.cara.unchecked = frozenset({"lake"})
+    assert (await room.run()).winner.wording
+    assert (await room.run(room.paper.parse_vote("cara", None, {label: 0}))).winner.label != label
+
+
+@pytest.mark.parametrize(("evidence", "told"), [("cara-note", ["No chlorine."]), ("in-no-note", None)])
+async def test_a_revision_is_told_which_entry_of_its_notes_it_broke(evidence: str, told: list[str] | None) -> None:
+    room = Outing(PROPOSAL, EXPLANATION)
+    room.ana.note = "No ferries."
+    room.cara.note = "No chlorine."
+    veto_proposals(room.cara, evidence, is_sure=True)
+    await room.run()
+    assert room.read[1].get("broke") == told
+
+
+@pytest.mark.parametrize("answer", ["yes", "no"])
+async def test_after_two_defeats_the_person_decides(answer: str) -> None:
+    room = Outing(PROPOSAL | {"headline": HEADLINE}, issues=[issue("place")])
+    room.ben.rates_proposal = 2
+    veto_proposals(room.cara, "cara-note", is_sure=False)
+    [question] = (await room.run()).questions
+    assert question.person == "cara"
+    assert len(room.read) == 2
+    assert (await read(room)).headline == "Nothing is decided yet. A proposal is waiting to be confirmed."
+
+    result = await room.run(room.paper.parse_answer(question, answer))
+    assert result.is_firm == (answer == "yes")
+    assert ((await read(room)).headline == HEADLINE) == (answer == "yes")
+
+
+@pytest.mark.parametrize("why", ["code found it", "another option can win", "too few want it"])
+async def test_nobody_is_asked_to_lift_a_veto_in_vain(why: str) -> None:
+    listed = ["lake"] if why == "another option can win" else []
+    room = Outing(PROPOSAL, PROPOSAL, EXPLANATION, issues=[issue("place", *listed)])
+    veto_proposals(room.cara, "cara-note", is_sure=why == "code found it")
+    if why == "too few want it":
+        room.ana.rates_proposal = 1
+        room.ben.rates_proposal = 1
+    assert not any(question.is_binding for question in (await room.run()).questions)
+    assert "lido" not in (await room.everything()).lower()
