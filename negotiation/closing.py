@@ -134,7 +134,7 @@ def build_result_memories(history: RoomHistory, result: Result, members: Collect
     """
     proposal = history.get_config(history.current).proposal
     earlier = len(history.closings)
-    text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result, is_open=False)}"
+    text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result)}"
     event = ResultRemembered(project=proposal.project, room=proposal.room, text=text)
     key = f"result:{proposal.room}:{earlier + 1}" if earlier else f"result:{proposal.room}"
     streams = (twin_address(person) for person in proposal.participants if person in members)

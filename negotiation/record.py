@@ -118,27 +118,16 @@ def state_decision(history: RoomHistory, result: Result) -> str:
     """
     text = history.debate.find_text(result.winner) if result.outcome not in ("failed", "cancelled") else None
     if not (text and text.headline):
-        return state_result(history, result, is_open=False)
+        return state_result(history, result)
     caveats = [fill_phrase(caveat, text.translations) for caveat in _list_caveats(result)]
     return " ".join([text.headline, *caveats])
 
 
-def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
-    """Return code's headline on a closed room's outcome or, if it `is_open`, on what leads and what it waits for.
-
-    It may be stored or mailed, because it has no words that anybody can withdraw.
-    """
-    if not is_open:
-        outcome = _state_outcome(history.get_config().proposal, result)
-        is_crossing = result.winner and history.debate.list_crossed(result.winner)
-        return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
-    if history.is_secret:
-        return f"The result is secret until the room closes. {_describe_wait(result.turnout, result)}"
-
-    winner = result.winner
-    messages = [posted.content for posted in history.debate.messages]
-    is_withdrawable = winner and (winner.wording or any(_proposes(message, winner) for message in messages))
-    return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
+def state_result(history: RoomHistory, result: Result) -> str:
+    """Return code's headline for a closing. It may be kept for good, as it has no words that anybody can withdraw."""
+    outcome = _state_outcome(history.get_config().proposal, result)
+    is_crossing = result.winner and history.debate.list_crossed(result.winner)
+    return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
 
 
 def label_winner(winner: Option, asked: RoomQuestion) -> str:
@@ -250,8 +239,8 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     return f"{status}: {label_winner(result.winner, asked).removesuffix('.')}."
 
 
-def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
-    """Say what leads in an open room, under another `label` if one is given, and what the room waits for."""
+def _state_lead(history: RoomHistory, result: Result) -> str:
+    """Say what leads in an open room, and what the room waits for."""
     asked = history.get_config().proposal
     winner = result.winner
     if result.outcome == "failed":
@@ -261,12 +250,12 @@ def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
         lead = _AWAITING_CONSENT
     elif winner is None or result.outcome == "tied":
         lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
-    elif not label and _is_refusal(winner, asked):
+    elif _is_refusal(winner, asked):
         lead = "So far, the answer is no."
-    elif not label and (len(winner.parts) > 1 or asked.tasks):
+    elif len(winner.parts) > 1 or asked.tasks:
         lead = f"In the lead: {label_winner(winner, asked)}."
     else:
-        lead = f"{_capitalise(label or winner.label)} leads."
+        lead = f"{_capitalise(winner.label)} leads."
     return f"{lead} {_describe_wait(result.turnout, result)}"
 
 

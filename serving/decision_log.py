@@ -251,7 +251,7 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
     ends = [issue.find_booked(candidate).end for issue, candidate in parts]
     return LogEntry(
         decision=decision,
-        headline=state_result(history, result, is_open=False),
+        headline=state_result(history, result),
         replaces=tuple(replaces),
         related=tuple(precedent.decision for precedent, effect in effects.items() if effect == "undetermined"),
         first_version=proposal.first_version,

@@ -83,7 +83,7 @@ async def test_the_last_agreement_closes_the_room(issues: list[Any]) -> None:
     trip = Trip(issues=issues)
     assert (await trip.agree("ana", "ben")).status == "open"
     assert (await trip.agree("cleo")).closed_by == "answered"
-    assert (await trip.read()).record.count == "3 ballots were counted, cast by hand."
+    assert (await trip.read()).record.count == "3 of 3 answered in person."
 
 
 async def test_a_split_of_tasks_waits_for_everybody_and_is_firm_once_they_agree() -> None:
@@ -167,7 +167,7 @@ async def test_the_record_says_for_how_many_people_twins_stood_in() -> None:
     trip = Trip()
     await trip.agree("ana")
     await trip.count(CloseRequested())
-    assert (await trip.read()).record.count.endswith("Twins stood in for 2 people who had not answered.")
+    assert (await trip.read()).record.count.endswith("AI twins stood in for 2.")
 
 
 async def test_a_reopened_room_waits_only_if_it_has_another_winner() -> None:

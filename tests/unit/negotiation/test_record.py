@@ -5,13 +5,13 @@ from uuid import uuid4
 import pytest
 from markdown_it import MarkdownIt
 
-from negotiation.record import build_record, format_markdown, state_result
+from negotiation.record import build_record, format_markdown
 from negotiation.visibility import Reader
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import Reopened, RoomCancelled
 from tests.fakes.room_people import ScriptedTwin
-from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
+from tests.unit.negotiation.outing import EXPLANATION, Outing
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 
@@ -118,14 +118,6 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     assert {section.name: list(section.lines) for section in record.sections} == EXPLANATION | {
         "open_points": ["Some details are still to be confirmed."]
     }
-
-
-async def test_a_stored_headline_names_no_proposal_before_it_is_adopted() -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    result = await room.run()
-    history = await room.history()
-    assert state_result(history, result, is_open=True).startswith("A proposal from the debate leads.")
-    assert state_result(history, result, is_open=False) == "Decided: Lido."
 
 
 async def test_an_absent_twin_is_not_worded_as_a_fact_about_its_person() -> None:
