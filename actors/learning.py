@@ -64,7 +64,7 @@ class ChoiceLearner:
             last = earlier[-1].event.decision
             before = {option.label: option for option in last.options}
             rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
-            is_same = (rated, decision.why) == (last.options, last.why)
+            is_same = (rated, decision.why, decision.is_agreement) == (last.options, last.why, last.is_agreement)
             if is_same and await self._is_still_valid(earlier[-1]):
                 return [earlier[-1]]
             decision = decision.replace(options=rated)
@@ -109,6 +109,7 @@ class ChoiceLearner:
                 why="" if events else lesson.why,
                 goal=issue.goal,
                 is_secret=proposal.is_secret,
+                is_agreement=lesson.is_agreement,
             )
             events += await self.build_choice_events(uid, decision)
         return events

@@ -65,7 +65,7 @@ def _describe_agreement(history: RoomHistory, person: str, option: Option) -> Vo
     standing = [marked.mark for marked in marks if marked.mark.issue in issues]
 
     vote = Vote(person=person, marks=(*standing, *agreed))
-    return VoteLesson(vote, proposal, (), find_twin_ratings(history, person))
+    return VoteLesson(vote, proposal, (), find_twin_ratings(history, person), is_agreement=not standing)
 
 
 def _mark_parts(option: Option, person: str, proposal: RoomQuestion) -> list[Mark]:

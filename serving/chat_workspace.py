@@ -32,6 +32,13 @@ _MAX_ROOMS = 20
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
 _MAX_NOTIFICATIONS = 50
+_RESPONSES = {
+    "none": "You have given no answer yourself that holds now.",
+    "agreed": "You have agreed to this result yourself.",
+    "voted": "You have voted yourself.",
+    "accepted": "You have accepted your twin's ballot.",
+    "delegated": "You have left it to your twin.",
+}
 
 
 class ChatWorkspace:
@@ -68,6 +75,9 @@ class ChatWorkspace:
         labels = view.label_options()
         ratings = ballot.ratings if ballot else ()
         options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
+        agreed = [labels[id] for id in ballot.agreed if id in labels] if ballot else []
+        proposed = [labels[option.id] for option in state.options if option.wording]
+        rated_whole = {label: rating for label, rating in options.items() if label in (*agreed, *proposed)}
 
         warning = await self._warn_if_superseded(listed)
         record = _cite_room(_write_record(state, warning), listed)
@@ -75,7 +85,8 @@ class ChatWorkspace:
         reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
         return ParticipantReport(
             replace(record, quoted_rooms={state.room_id: history.version}),
-            _split_by_issue(options, history, person),
+            {**_split_by_issue(options, history, person), **rated_whole},
+            agreed=agreed,
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
         )
@@ -252,10 +263,12 @@ def _cite_reason(rating: OwnRating, room: ListedRoom) -> ToolResult:
 
 
 def _list_words(state: RoomState) -> Iterator[str]:
-    """Yield the person's unsent position and note, and then the room's messages, newest first.
+    """Yield the person's response, unsent position and note, and then the room's messages, newest first.
 
     The most important come first, because what does not fit into a prompt is cut from the end.
     """
+    if state.you.ballot:
+        yield _RESPONSES[state.you.response]
     if debate := state.you.debate:
         if debate.position and not debate.is_posted:
             yield f"Your position, which you have not sent: {debate.position.text}"

@@ -233,8 +233,8 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
         score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
         why = "; ".join(reasons)
-        if rating.is_own:
-            why = why if rating.veto and why else "your own vote"
+        if rating.is_own and not (rating.veto and why):
+            why = "you agreed to it" if label in report.agreed else "your own vote"
         elif not why and rating.predicted:
             why = "a guess"
         elif not why and not rating.is_opinion:

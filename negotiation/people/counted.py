@@ -67,6 +67,7 @@ def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequenc
         ratings=tuple(ratings),
         predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
         own=own.is_given or bool(own.agreements),
+        agreed=tuple(sorted(option.id for option in options if own.find_agreement(option))),
     )
 
 

@@ -54,6 +54,7 @@ class OwnChoice(Value):
         subject: A recommendation, a question or `room/<id>#<issue>`. The latest choice on a subject holds.
         why: The person's reason.
         is_secret: It was cast in a secret poll, so it counts in other rooms only if the person allows that.
+        is_agreement: They said yes to what led in a room, which need not be their favourite.
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
         goal: With `give_up`, its options are things to drop, so a high score shows no liking.
@@ -65,6 +66,7 @@ class OwnChoice(Value):
     at: AwareDatetime
     why: str = ""
     is_secret: bool = False
+    is_agreement: bool = False
     strength: float = USUAL_STRENGTH
     private: bool = False
     valid_until: AwareDatetime | None = None
@@ -98,7 +100,9 @@ class OwnChoice(Value):
         if self.answer is not None:
             return f'"{label}" is {"" if self.polarity > 0 else "not "}possible for me.'
 
-        verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
+        verb = {1: "agreed to" if self.is_agreement else "chose", 0: "had no opinion on", -1: "turned down"}[
+            self.polarity
+        ]
         tied = [f'"{_fit_for_quoting(option.label)}"' for option in self.options if option.score == self.best.score]
         if len(tied) > _MAX_TIED_LABELS:
             tied[_MAX_TIED_LABELS:] = [f"{len(tied) - _MAX_TIED_LABELS} more"]

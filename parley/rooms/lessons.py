@@ -20,6 +20,7 @@ class VoteLesson:
         why: The person's reason.
         replaced: Their earlier vote, which this one ends.
         objections: Those that their twin has raised against the items of a plan.
+        is_agreement: They only agreed to what led, and rated nothing.
     """
 
     given: Vote | CandidateAnswer
@@ -29,6 +30,7 @@ class VoteLesson:
     why: str = ""
     replaced: Vote | None = None
     objections: Sequence[Objection] = ()
+    is_agreement: bool = False
 
 
 @dataclass(frozen=True)

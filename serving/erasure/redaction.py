@@ -36,7 +36,7 @@ ERASED = "(erased)"
 
 _CODE_FIELDS = ("rule", "code", "project", "room", "revises", "timezone", "model", "source", "currency", "rrule")
 """Never changed, even if a person's UID is "star"."""
-_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts")
+_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts", "agreed")
 _LABEL_FIELDS = ("label", "text", "answers", "unknowns")
 """Where code repeats the label of an option."""
 _MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match

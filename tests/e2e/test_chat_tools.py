@@ -48,6 +48,23 @@ def test_an_explanation_is_kept_until_words_in_its_room_are_withdrawn(client: Ap
     assert "Decided: pizza" in stored
 
 
+def test_chat_memory_and_graph_tell_an_agreement_from_the_twins_ballot(client: ApiClient) -> None:
+    wim, _ = people = client.create_group("chat-agree", {"wim": {"notes.md": "I like pizza."}, "xia": {}})
+    opened = client.open_room("chat-agree", "Dinner: pizza or sushi?", people, expected=2)
+    room = opened["room_id"]
+
+    def list_voters() -> list[str | None]:
+        client.api.wait_for_room(room)
+        client.wait_for_projections()
+        return [vote.cast_by for vote in client.api.get_proposal_status(opened["proposal_id"], person=wim).votes]
+
+    assert list_voters() == ["twin"]
+    client.api.agree(room, wim, option=client.room(room)["result"]["winner"]["id"])
+    assert list_voters() == ["agreement"]
+    assert "(you agreed to it)" in use(client, wim, "explain_decision", room=room)["answer"]
+    assert "I agreed to" in client.http.get(f"/twin/{wim}/memories").text
+
+
 def test_an_answer_goes_with_the_post_that_it_quotes(client: ApiClient) -> None:
     uma, vic = client.create_group("chat-post", {"uma": {}, "vic": {}})
     post = client.api.post_message("chat-post", person=uma, text="The boathouse key is under the gnome.")
