@@ -211,7 +211,7 @@ async def _add_project(
     sources = await services.context.load_sources(id, request.context)
     notes = [source.to_citation() for source in sources]
     request = request.replace(sources=sources, notes=notes, group=project.members)
-    if services.adapters.model is None:
+    if services.adapters.llm.name is None:
         return request
 
     request = request.replace(notes=[*notes, *await _describe_project(id, services, access)])

@@ -175,7 +175,7 @@ def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") 
 
 def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
-    if request.tool_names:  # after a reply without a call, the server would stop offering tools
+    if request.schema_name == "ToolReply":
         return ChatReply("", calls=[(request.tool_names[0], {})])
     prompt = "\n".join(message["content"] for message in request.body["messages"])
     if request.schema_name != "Judgements" and (answer := echo_answer(prompt, request.schema_name, MARKERS)):

@@ -138,11 +138,14 @@ async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> No
     assert [proposal.room_id for proposal in await list_open_proposals(*ana.calls)] == ["closed", "open"]
 
 
-async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana) -> None:
+async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    rating = Mock(label="heat", score=1, explanation="It is too long.", certainty="", reasons=[])
+    monkeypatch.setattr("serving.chat_workspace.list_own_ratings", AsyncMock(return_value=[rating]))
     report = await ana.chat.report_room("ana", "closed")
     assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
     assert "Nothing loud" not in str(report)
-    assert "balloons" not in str(report.result)
+    assert "I gave “heat” 1 of 5. It is too long." in str(report.words)
+    assert list(report.result.quoted_rooms) == ["closed"]
     assert "Up is short" not in str(await ana.chat.report_room("ben", "closed"))
     await ana.submit(Withdrawal(person="ben", sources=("ben-view",)))
     assert "balloons" not in str(await ana.chat.report_room("ana", "closed"))

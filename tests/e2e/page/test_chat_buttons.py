@@ -90,5 +90,5 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     page.locator(".answer:last-child").get_by_role("button", name="Propose to the group").click()
     tab.press("Ask the group")
     page.wait_for_url("**/#/rooms/*")
-    expect(page.locator("main")).to_contain_text("origami")
+    expect(page.locator("main")).to_contain_text("Origami")
     expect(page.locator("main")).not_to_contain_text("A hobby")
