@@ -32,7 +32,7 @@ from parley.attributes import LimitCheck, LimitStatus
 from parley.errors import LlmSetAside, LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.set_aside import require_texts
-from parley.options import NO_OPINION
+from parley.options import NO_OPINION, REFUSED_BELOW
 from parley.ports import ChatModel
 from parley.profile.assessment import Assessment, build_check, build_passage_check
 from parley.profile.base import Finding
@@ -342,6 +342,8 @@ class _AnswerReader:
         is_guess = judged.basis == "unknown" or not judged.evidence
         if is_guess and (timed or is_only_a_time(screened.option)):
             return timed and timed._replace(by_llm=True)
+        if judged.basis == "stated" and judged.score < REFUSED_BELOW and is_only_a_time(screened.option):
+            return judged._replace(rejects_plan=True)  # The LLM leaves free and preferred hours to code.
         if timed is None:
             return judged
         combined = add_up([judged, timed])

@@ -105,7 +105,7 @@ class Scorer:
         rating = _build_rating(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
 
         is_detested = max(own.score, estimate.score) < REFUSED_BELOW and not is_violated
-        if is_detested and own.basis == "stated" and _is_matter_of_taste(issue):
+        if is_detested and own.basis == "stated" and _is_matter_of_taste(issue, candidate, own):
             return rating.replace(refuses=True)
         return rating
 
@@ -330,9 +330,12 @@ def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obsta
     return (UNKNOWN_TIME,) if has_time(subject) else ()
 
 
-def _is_matter_of_taste(issue: Issue) -> bool:
-    """Return whether a strong dislike counts as a refusal in this issue: not for a time, a task or a set.
+def _is_matter_of_taste(issue: Issue, candidate: Candidate, estimate: Estimate) -> bool:
+    """Return whether a strong dislike counts as a refusal: not for a task, a set, or a mere hour or day.
 
-    Disliking a time or a task does not make it impossible, and a set has room for a minority's favourites.
+    Disliking a time or a task does not make it impossible, and a set has room for a minority's favourites. But a time
+    can be refused for what is planned then.
     """
-    return issue.judges_candidates and not (issue.decides_time or issue.picks_several)
+    if not issue.judges_candidates or issue.picks_several:
+        return False
+    return estimate.rejects_plan or not (issue.decides_time and candidate.is_only_a_time(issue.subject_kind))

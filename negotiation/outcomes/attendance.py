@@ -126,6 +126,8 @@ def _list_absent(inputs: TallyInput, issue: Issue, candidate: Candidate) -> set[
     for person in opinions.people:
         is_against = opinions.get_score(person, issue.name, candidate.id) < REFUSED_BELOW
         refuses_all = all(opinions.refuses(person, issue.name, other.id) for other in alternatives)
+        if issue.decides_time:  # A twin refuses only what is planned, which its person may still join.
+            refuses_all &= opinions.get_rating(person, issue.name, candidate.id).is_own
         if refuses_all or (is_against and inputs.proposal.may_miss(person, issue)):
             absent.add(person)
     return absent

@@ -29,6 +29,7 @@ class Estimate(NamedTuple):
     Attributes:
         opposing: The part of `evidence` that speaks clearly against the option.
         by_llm: An LLM made it, and has already weighed the earlier choices.
+        rejects_plan: They have stated that they are firmly against what is planned, however well its time suits them.
     """
 
     score: float
@@ -40,6 +41,7 @@ class Estimate(NamedTuple):
     explanation: str = ""
     opposing: tuple[str, ...] = ()
     by_llm: bool = False
+    rejects_plan: bool = False
 
     @property
     def lean(self) -> float:

@@ -162,6 +162,17 @@ async def test_a_free_calendar_and_the_llms_rating_of_a_time_add_up() -> None:
     assert [assessment.estimate.score for assessment in result.assessments] == [3.5, 2]
 
 
+async def test_a_free_calendar_does_not_make_up_for_rejecting_what_is_planned() -> None:
+    calendar = CalendarSpan(evidence_id="calendar", start=NOW, end=NOW + timedelta(days=9))
+    time = make_option("Tomorrow", kind="time", start=NOW + timedelta(days=1), end=NOW + timedelta(days=1, hours=1))
+    model = answering(make_judgement(1, opposing=[1], basis="stated", rating=0.5))
+    [assessment] = (
+        await match(model, make_request(make_profile(JAZZ).replace(calendars=(calendar,)), time))
+    ).assessments
+    assert assessment.estimate.score == 0.5
+    assert assessment.estimate.rejects_plan
+
+
 async def test_being_free_is_no_opinion_on_what_happens_then() -> None:
     calendar = CalendarSpan(evidence_id="calendar", start=NOW, end=NOW + timedelta(days=9))
     jump = make_option("Skydiving", start=NOW + timedelta(days=1), end=NOW + timedelta(days=1, hours=1))

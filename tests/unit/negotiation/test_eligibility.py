@@ -194,3 +194,12 @@ async def test_a_tied_motion_fails(seed: int) -> None:
     poll = await Poll.open(make_issue("Sell the boat", kind="yes_no"), size=2, seed=seed)
     result = await poll.vote("y n")
     assert (result.outcome, name_result(result)) == ("decided", "no")
+
+
+@pytest.mark.parametrize(("ben", "wins"), [("I hate karaoke.", False), ("I love karaoke.", True)])
+async def test_a_time_does_not_win_if_most_are_against_what_is_planned(ben: str, wins: bool) -> None:
+    group = await Group.create(ana="I hate karaoke.", ben=ben, cem="I love karaoke.")
+    room = await group.decide(question="Karaoke on Friday at 7pm or karaoke on Saturday at 8pm?", issues=())
+    result = (await group.get_history(room)).current.result
+    assert bool(result.winner) == wins
+    assert not result.not_attending
