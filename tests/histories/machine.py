@@ -64,6 +64,7 @@ TOPICS = {
 
 _INDEX = st.integers(0, 11)  # into the current participants or items, wrapping around
 _BALLOT = st.tuples(*[st.sampled_from(["yes", "if_need_be", "no"])] * 4)
+_SOME = st.sampled_from([slice(1), slice(1), slice(2), slice(1, None), slice(None)])  # of the participants
 _TERMS = st.fixed_dictionaries(
     {
         "wait_for_people": st.sampled_from([True, True, False]),
@@ -118,8 +119,17 @@ class RoomMachine(RuleBasedStateMachine):
         missing=st.sampled_from([None, None, 0, 0, 1, 12]),
         terms=_TERMS,
         limits=st.lists(st.tuples(_INDEX, _INDEX, st.booleans()), min_size=1, max_size=2),
+        agreeing=st.none() | _SOME,
     )
-    def open(self, topic: str, size: int, missing: int | None, terms: dict[str, Any], limits: list[Any]) -> None:
+    def open(
+        self,
+        topic: str,
+        size: int,
+        missing: int | None,
+        terms: dict[str, Any],
+        limits: list[Any],
+        agreeing: slice | None = None,
+    ) -> None:
         terms = dict(terms)
         self.system.has_mediator = terms.pop("has_mediator", False)
         self.group.items += TOPICS[topic]
@@ -131,6 +141,8 @@ class RoomMachine(RuleBasedStateMachine):
         self._run(self.system.open(participants=self.group.seated, issues=issues, expected=expected, **terms))
         self.referee.expected = expected
         self._settle()
+        if agreeing and self.referee.status == "open":
+            self.agree(agreeing)
 
     @_in_state("draft")
     @rule()
@@ -159,11 +171,13 @@ class RoomMachine(RuleBasedStateMachine):
         self._vote(_pick(self.group.seated, who), ballot, reopen=True)
         self._settle(may_open=True)
 
-    @precondition(lambda self: self.referee.status == "open" and self.system.history.last_count.result.winner)
-    @rule(people=st.sampled_from([slice(1), slice(1, None), slice(None)]))
+    @_in_state("open")
+    @rule(people=_SOME)
     def agree(self, people: slice) -> None:
         """Have people agree to the winner. The model's limits do not change: agreeing lifts no veto or doubt."""
         history = self.system.history
+        if history.last_count.result.outcome in ("no_opinion", "tied"):
+            self._vote(self.group.seated[-1], ("yes", "if_need_be", "if_need_be", "yes"))
         self._submit(CountRetried())  # so that a twin that was down has voted before
         self._settle()
         before = history.last_count.result

@@ -102,3 +102,11 @@ def test_a_no_to_a_suspected_dish_stays_when_it_is_added_again() -> None:
         room.replace(which=0, change="nothing")
         room.vote_at_once(ballots=[("yes", "no", "if_need_be")], skipped=1)
         assert room.system.history.current.result.winner.label == "Risotto"
+
+
+def test_an_agreement_that_passes_to_another_result_is_found() -> None:
+    with open_room(size=3) as room:
+        room.vote(who=2, ballot=("no", "if_need_be", "yes"), twin_down=None)
+        room.agree(slice(1))
+        with DEFECTS["agreement-moves-on"](), pytest.raises(AssertionError, match="counts as having answered"):
+            room.add_limit(who=1, which=2, confidential=False)
