@@ -119,13 +119,13 @@ def test_a_majority_does_not_turn_a_confident_minority() -> None:
         ("I love dogs.", ["Dogs have to stay outside the building", "Each team decides"], False),
     ],
 )
-async def test_offline_twins_ask_about_options_that_they_cannot_read(
+async def test_offline_twins_only_guess_at_options_that_they_cannot_read(
     diary: str, options: list[str], is_firm: bool
 ) -> None:
     group = await Group.create(**dict.fromkeys(["ana", "ben", "cem", "dia", "eli"], diary))
     result = (await group.read(await group.decide(issues=[ask("pick", *options)], question="Which?"), "ana")).result
     assert result.winner
-    assert result.best_guess == bool(result.questions) != is_firm
+    assert result.best_guess != is_firm
 
 
 @pytest.mark.parametrize(("doubts", "is_guess"), [(("e",), True), ((), False)])
@@ -143,7 +143,9 @@ async def test_veto_of_an_idiom_is_asked_about_and_leaves_a_best_guess() -> None
 
 
 async def test_cards_leave_out_what_is_stated_vetoed_or_past() -> None:
-    cards = await list_cards(await Poll.open(FOOD, ana="I like pizza. I am allergic to peanuts.", expected=None))
+    cards = await list_cards(
+        await Poll.open(FOOD, ana="I like pizza. I am allergic to peanuts.", expected=None, wait_for_people=True)
+    )
     assert (list_labels(cards["ana"]), list_labels(cards["ben"])) == (["sushi"], ["pizza", "sushi"])
     cards = await list_cards(await Poll.open(DAYS))
     assert list_labels(cards["ben"]) == ["22 January 2031", "23 January 2031"]
@@ -161,7 +163,7 @@ async def test_cards_leave_out_what_is_stated_vetoed_or_past() -> None:
     ],
 )
 async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[IssueRequest]) -> None:
-    poll = await Poll.open(*issues, expected=None)
+    poll = await Poll.open(*issues, expected=None, wait_for_people=True)
     seen = set()
     while cards := await list_cards(poll):
         card = next(iter(cards.values()))
@@ -177,19 +179,21 @@ async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[I
 
 
 async def test_best_guess_becomes_a_decision_and_an_outdated_card_still_counts() -> None:
-    poll = await Poll.open(FOOD, ana="I like pizza.", expected=None)
-    assert (await poll.read("ben")).record.headline == "Best guess: pizza."
+    poll = await Poll.open(FOOD, ana="I like pizza.", expected=None, wait_for_people=True)
+    assert (await poll.read("ben")).result.best_guess
     cards = await list_cards(poll)
     for person in ("ben", "cem"):
         await rate(poll, cards[person], **read_ratings(cards[person], "if need be, Yes, 0"))
-    assert ((await poll.read("ben")).record.headline, await list_cards(poll)) == ("Decided: sushi.", {})
+    assert not await list_cards(poll)
     await rate(poll, cards["ana"], sushi="no")
+    await poll.submit(CloseRequested())
     room = await poll.read("ana")
+    assert room.record.headline == "Decided: sushi."
     assert [(row.yes, row.if_need_be, row.no) for row in room.grid.rows] == [(0, 2, 0), (2, 0, 1), (0, 0, 2)]
 
 
 async def test_first_refusal_does_not_silence_the_others() -> None:
-    poll = await Poll.open(FOOD, expected=None)
+    poll = await Poll.open(FOOD, expected=None, wait_for_people=True)
     await rate(poll, (await list_cards(poll))["ana"], pizza="no", sushi="no", satay="no")
     assert list(await list_cards(poll)) == ["ben", "cem"]
 
@@ -217,18 +221,19 @@ async def test_yes_settles_only_the_doubts_on_its_card(rating: int, is_later: bo
     assert any(question.is_binding for question in questions) == is_asked
 
 
-@pytest.mark.parametrize("secret", [False, True])
-async def test_a_card_warns_that_a_public_no_may_reveal_a_limit(secret: bool) -> None:
+async def test_a_card_warns_that_a_public_no_may_reveal_a_limit() -> None:
     poll = await Poll.open(
-        ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None, secret=secret
+        ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None, wait_for_people=True
     )
     cards = await list_cards(poll)
     warned = [person for person, card in cards.items() if "may guess at a limit" in card.text]
-    assert warned == ([] if secret else ["ana"])
+    assert warned == ["ana"]
 
 
 async def test_no_to_a_row_that_quotes_a_limit_is_a_veto() -> None:
-    poll = await Poll.open(ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None)
+    poll = await Poll.open(
+        ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.", expected=None, wait_for_people=True
+    )
     cards = await list_cards(poll)
     await rate(poll, cards["ana"], zorblax="no", quux="yes")
     for person in ("ben", "cem"):
@@ -286,12 +291,12 @@ async def test_open_secret_poll_has_no_cards() -> None:
 async def test_only_its_person_sees_a_card() -> None:
     group = await Group.create(ana="I like pizza.", ben="")
     await group.allow_everything("ben")
-    room = await group.read(await group.decide("pizza", "sushi"), "ana")
+    room = await group.read(await group.decide("pizza", "sushi", wait_for_people=True), "ana")
     assert [question.person for question in room.result.questions] == ["ana"]
 
 
 async def test_changed_card_notifies_nobody_again() -> None:
-    poll = await Poll.open(FILMS, expected=None)
+    poll = await Poll.open(FILMS, expected=None, wait_for_people=True)
 
     async def list_notified() -> dict[str, int]:
         events = (await poll.group.view(poll.room, "ana")).events
@@ -307,15 +312,6 @@ async def test_changed_card_notifies_nobody_again() -> None:
     await rate(poll, cards["ana"], **read_ratings(cards["ana"], "no, no, yes"))
     assert (await list_cards(poll))["ben"].parts != cards["ben"].parts
     assert await list_notified() == {"ben": before["ben"], "cem": before["cem"]}
-
-
-async def test_answering_a_card_announces_no_reopening() -> None:
-    poll = await Poll.open(FOOD, ana="I like pizza.", expected=None)
-    await rate(poll, (await list_cards(poll))["ben"], pizza="yes")
-    view = await poll.group.view(poll.room, "ana")
-    while_open = view.events[: view.history.submissions[-1].version]
-    notifications = derive_notifications(while_open, poll.group.world.clock.now()).notifications
-    assert {notification.kind for notification in notifications} == {"decided", "question"}
 
 
 async def test_ratings_that_do_not_fit_the_card_are_refused() -> None:

@@ -44,7 +44,7 @@ async def test_a_ballot_without_any_answer_is_not_accepted(options: tuple[str, .
 @pytest.mark.parametrize("answer", [" ", ", ,", "?"])
 async def test_an_open_question_takes_no_answer_that_names_nothing(answer: str) -> None:
     group = await Group.create(ana="", ben="")
-    room = await group.decide()
+    room = await group.decide(wait_for_people=True)
     [question] = (await group.get_history(room)).list_open_questions("ana")
     with pytest.raises(RequestError, match="names nothing"):
         (await group.get_paper(room)).parse_answer(question, answer)

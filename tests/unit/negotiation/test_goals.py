@@ -49,7 +49,7 @@ async def ask(group: Group, question: str, **terms: Any) -> RoomState:
 
 async def reverse(group: Group, room: str, goal: Goal) -> RoomState:
     issues = (await group.get_history(room)).get_config().proposal.issues
-    await group.submit(room, IssuesReviewed(issues=apply_goal(issues, goal), is_reversal=True), reopen=False)
+    await group.submit(room, IssuesReviewed(issues=apply_goal(issues, goal), is_reversal=True))
     return await group.read(room, "ben")
 
 
@@ -208,7 +208,7 @@ async def test_with_an_llm_nothing_is_assumed(group: Group, judges: bool) -> Non
 
 async def test_card_for_a_reversed_motion_names_its_subject() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.")
-    room = (await ask(group, "Shall we cancel the karaoke?")).room_id
+    room = (await ask(group, "Shall we cancel the karaoke?", wait_for_people=True)).room_id
     await reverse(group, room, "give_up")
     (card,) = (await group.get_history(room)).list_open_questions("ana")
     assert "doing without it" in card.text

@@ -45,7 +45,7 @@ async def test_a_vote_for_the_old_label_is_refused(group: Group, room: str, issu
 
 
 async def test_an_old_card_can_veto_the_old_label_but_not_accept_it(group: Group) -> None:
-    room = await group.decide("Pizza", "Sushi")
+    room = await group.decide("Pizza", "Sushi", wait_for_people=True)
     [card] = (await group.get_history(room)).list_open_questions("ben")
     await edit(group, room, SNAILS, SUSHI)
 

@@ -43,9 +43,11 @@ async def test_neutral_ballots_do_not_fill_quorum() -> None:
 
 
 async def test_prediction_is_not_an_opinion() -> None:
-    result = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
+    result = await run_room(
+        [ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")], wait_for_people=True
+    )
     assert (result.outcome, result.winner, result.tally.tied) == ("no_opinion", None, ())
-    assert [question.answers for question in result.questions] == [("a", "b", "c")] * 3
+    assert [question.answers for question in result.questions] == [("a", "b", "c")] * 4
 
 
 async def test_opposed_preferences_tie() -> None:
@@ -103,7 +105,7 @@ def test_rejects_inconsistent_terms(terms: dict[str, Any]) -> None:
     ],
 )
 async def test_answer_fills_open_issue(question: str, answer: str, winner: str) -> None:
-    harness = RoomHarness(make_config(["ana", "ben"], {"question": question, "mode": "poll"}))
+    harness = RoomHarness(make_config(["ana", "ben"], {"question": question, "mode": "poll", "expected": 2}))
     people = make_neutral_people("ana", "ben")
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
     result = await harness.room(*people).run()

@@ -72,7 +72,7 @@ async def test_no_quorum_names_absentees() -> None:
 async def test_an_issue_without_ideas_is_left_open_and_asked_about() -> None:
     scores = dict.fromkeys(PEOPLE, (4, 3, 0))
     assert (await count(scores, issues=[issue("snack")])).outcome == "no_candidates"
-    result = await count(scores, issues=[issue("film", "a"), issue("snack")])
+    result = await count(scores, issues=[issue("film", "a"), issue("snack")], wait_for_people=True)
     assert (result.winner.label, {question.issue for question in result.questions}) == ("a", {"snack"})
 
 

@@ -93,7 +93,7 @@ async def test_dates_keep_absences_order_due_dates_and_different_people() -> Non
 
 async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
-    room = await group.decide(question="Who does what?", issues=[task("backend", 16)])
+    room = await group.decide(question="Who does what?", issues=[task("backend", 16)], wait_for_people=True)
     await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
     assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 18)]
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})

@@ -262,7 +262,7 @@ async def test_a_withdrawn_post_leaves_the_room_and_the_reasons_of_other_twins(m
 async def test_a_sent_position_goes_with_its_entries_unless_it_was_edited(text: str | None, kept: set[str]) -> None:
     table = await Table.seat("show_me_first")
     room = await table.debate()
-    await table.submit(room, write_position(await table.get_history(room), "ana", text), reopen=False)
+    await table.submit(room, write_position(await table.get_history(room), "ana", text))
     assert ("Ana", "position") in [
         (message.label, message.kind) for message in (await table.read(room, "ben")).conversation
     ]
@@ -273,7 +273,7 @@ async def test_a_sent_position_goes_with_its_entries_unless_it_was_edited(text: 
 async def test_a_withdrawn_position_takes_the_replies_to_its_earlier_version_along() -> None:
     table = await Table.seat()
     room = await table.debate()
-    await table.submit(room, write_position(await table.get_history(room), "ana", "Any fish."), reopen=False)
+    await table.submit(room, write_position(await table.get_history(room), "ana", "Any fish."))
     await table.take_back("withdraw")
     assert await table.find_shown() == set()
 

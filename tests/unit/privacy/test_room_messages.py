@@ -193,12 +193,13 @@ async def test_a_corrected_twin_does_not_repeat_itself(group: Group) -> None:
 @pytest.mark.parametrize("text", [None, "Anything warm suits me."])
 async def test_only_an_unedited_position_adds_its_options_and_a_retry_nothing(group: Group, text: str | None) -> None:
     await group.allow("ana", mode="show_me_first")
-    room = await group.decide()
+    room = await group.decide(wait_for_people=True)
     assert "ramen" not in await group.read_everything(room, "ben")
     sent = await send(group, room, "ana", text)
     assert ("ramen" in str((await group.read(room, "ben")).issues).lower()) == (text is None)
     assert await send(group, room, "ana", text) == sent
-    with pytest.raises(RequestError, match="takes no position"):  # only the first reopens the room
+    await group.submit(room, CloseRequested())
+    with pytest.raises(RequestError, match="takes no position"):
         await send(group, room, "ana", "Or something cold.")
 
 
