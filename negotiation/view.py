@@ -9,7 +9,8 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
-from negotiation.outcomes.responses import choose_first_step, find_response, is_asked_again
+from negotiation.outcomes.personal import describe_for_person
+from negotiation.outcomes.responses import choose_first_step, find_leader, find_response, is_asked_again
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
 from negotiation.parsing.interface import QuestionParser
@@ -115,6 +116,7 @@ class YourPart(_Shown):
     response: PersonResponse = Field(description="Your answer, if it holds for what leads. Your twin gives none.")
     is_asked_again: bool = Field(description="You have answered before, but not on what leads now.")
     first_step: FirstStep = Field(description="What to show first: what leads, to `agree` to, or the `ballot`.")
+    for_you: list[str] = Field(description="What the result or what leads means for you: your tasks, time and price.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
@@ -246,8 +248,25 @@ class RoomView:
         """Return the room's result in words, with the reasons that the reader may see."""
         return build_record(self.history, self.reader)
 
-    def build_state(self) -> RoomState:
-        """Return the room in its API form, with its last result, as far as the reader may see it."""
+    def describe_for_reader(self, record: DecisionRecord, timezone: str | None = None) -> list[str]:
+        """Return sentences on what the decision, or what leads, means for the reader beyond its record's headline."""
+        result = self.shown.round.result
+        person = self.reader.person
+        if result is None or person is None or person not in self.config.proposal.participants:
+            return []
+
+        winner = result.winner if self.status == "closed" else find_leader(self.history)
+        if self.shown.publish_option(winner) is None:
+            return []
+        asked = self.history.get_config(self.shown.round).proposal
+        return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
+
+    def build_state(self, timezone: str | None = None) -> RoomState:
+        """Return the room in its API form, with its last result, as far as the reader may see it.
+
+        Args:
+            timezone: The reader's IANA zone, if it is not the room's.
+        """
         history = self.history
         shown = self.shown
         record = self.build_record()
@@ -296,6 +315,7 @@ class RoomView:
                 response=find_response(history, person),
                 is_asked_again=is_asked_again(history, person),
                 first_step=choose_first_step(history, person),
+                for_you=self.describe_for_reader(record, timezone),
                 debate=shown.find_own_part(),
                 passes_left=history.debate.passes_left if config.has_debate else 0,
                 is_guest=self.reader.is_guest,

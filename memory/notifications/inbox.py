@@ -12,6 +12,7 @@ NotificationKind = Literal[
     "promoted",
     "seat",
     "question",
+    "proposed",
     "deadline",
     "decided",
     "changed",

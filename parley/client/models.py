@@ -579,6 +579,7 @@ class EmailSettingsOut(Model):
             "promoted",
             "seat",
             "question",
+            "proposed",
             "deadline",
             "decided",
             "changed",
@@ -1256,6 +1257,7 @@ class NotificationOut(Model):
         "promoted",
         "seat",
         "question",
+        "proposed",
         "deadline",
         "decided",
         "changed",
@@ -1274,8 +1276,21 @@ class NotificationOut(Model):
     text: str
     link: str
     """The URL fragment of the web page to open."""
+    proposal: NotifiedProposal | None
+    """What you can agree to, if the kind is `proposed`."""
     created_at: datetime
     read: bool
+
+
+class NotifiedProposal(Model):
+    """What leads in a room that waits for the reader. It is never mailed.
+
+    Attributes:     option: The ID with which to agree.     details: What to read before agreeing: the decision
+    in full, and its open points.
+    """
+
+    option: str
+    details: list[str]
 
 
 class Offer(Model):
@@ -2774,6 +2789,8 @@ class YourPart(Model):
     """You have answered before, but not on what leads now."""
     first_step: Literal["agree", "ballot"]
     """What to show first: what leads, to `agree` to, or the `ballot`."""
+    for_you: list[str]
+    """What the result or what leads means for you: your tasks, time and price."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     passes_left: int

@@ -197,6 +197,7 @@ class Operations:
                 "promoted",
                 "seat",
                 "question",
+                "proposed",
                 "deadline",
                 "decided",
                 "changed",

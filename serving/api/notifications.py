@@ -20,7 +20,7 @@ from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_self
-from serving.notifications.content import NotificationContent, describe_notification
+from serving.notifications.content import NotificationContent, NotifiedProposal, describe_notification
 from serving.notifications.mailer import Mailer
 from serving.room_index import ListedRoom, load_listed_rooms
 from serving.runtime.record import find_base_url
@@ -50,6 +50,7 @@ class NotificationOut(Schema):
     title: str = Field(description="The room's question, or the project's title.")
     text: str
     link: str = Field(description="The URL fragment of the web page to open.")
+    proposal: NotifiedProposal | None = Field(description="What you can agree to, if the kind is `proposed`.")
     created_at: datetime
     read: bool
 
@@ -118,7 +119,7 @@ async def list_notifications(
     notifications = []
     for notification in latest:
         room = rooms.get(notification.stream or "")
-        content = await describe_notification(notification, room, adapters.registry, person.timezone)
+        content = await describe_notification(notification, room, adapters.registry, adapters.journal, person.timezone)
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content:

@@ -377,7 +377,11 @@ async def get_room(
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(version)
 
-    state = view.build_state()
+    timezone = None
+    if view.reader.person and view.reader.person in view.config.proposal.participants:
+        timezone = (await services.adapters.registry.get_person(view.reader.person)).timezone
+
+    state = view.build_state(timezone)
     role = await identify_role(view.config, access)
     state.you.may_manage = role == "organiser"
     if state.you.may_manage:

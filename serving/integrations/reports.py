@@ -60,6 +60,7 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
         "status": "counting" if state.progress.text else state.status,
         "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
         "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
+        "for_you": state.you.for_you,
         "record": [{"title": section.title, "lines": list(section.lines)} for section in state.record.sections],
         "votes": state.grid and [_describe_votes(row, state) for row in state.grid.rows if row.votes],
         "conversation": [message.describe() for message in state.conversation[-_MAX_MESSAGES:]],

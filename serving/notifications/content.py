@@ -1,24 +1,25 @@
 """The words of a notification, for the inbox and for e-mail.
 
-They hold the room's question, its decision, and whether the reader is part of it. Questions and conflicts are never
+They hold the room's question, its headline, and what that means for the reader. Questions and conflicts are never
 quoted, because they can name limits, and third parties store e-mail.
 """
 
-import re
-from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
+from negotiation.outcomes.personal import describe_for_person
+from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
+from negotiation.view import RoomView
+from negotiation.visibility import Reader
 from parley.identity import sanitize_title
-from parley.profile.description import describe_interval
 from parley.records import Value
-from parley.schedule import Interval
-from serving.notifications.calendar_events import FeedEvent, RoomCalendar
+from parley.rooms.public import DecisionRecord
+from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom
 
-_WORD = re.compile(r"[\w:]+")
 _PROMOTED = (
     "The project's owner has made you a member. You see its notes and decisions, and its members can include your twin "
     "in new questions. You can leave on the project's page."
@@ -48,6 +49,18 @@ _FIXED_WORDS = {
 }
 
 
+class NotifiedProposal(Value):
+    """What leads in a room that waits for the reader. It is never mailed.
+
+    Attributes:
+        option: The ID with which to agree.
+        details: What to read before agreeing: the decision in full, and its open points.
+    """
+
+    option: str
+    details: tuple[str, ...]
+
+
 class NotificationContent(Value):
     """A heading such as "Decided", what it is about, a sentence or two, and the page's URL fragment to open."""
 
@@ -55,12 +68,13 @@ class NotificationContent(Value):
     title: str
     text: str
     link: str
+    proposal: NotifiedProposal | None = None
 
 
 async def describe_notification(
-    notification: Notification, room: ListedRoom | None, registry: Registry, timezone: str
+    notification: Notification, room: ListedRoom | None, registry: Registry, journal: PostgresJournal, timezone: str
 ) -> NotificationContent | None:
-    """Return a notification's heading, title, text and link, or None if its `room` has just been deleted.
+    """Return a notification's heading, title, text and link, or None if it has just ceased to apply.
 
     Times are given in the IANA zone `timezone`.
     """
@@ -72,6 +86,12 @@ async def describe_notification(
 
     if room is None:
         return None
+    if notification.kind == "proposed":
+        is_guest = notification.project not in await registry.get_memberships(notification.person)
+        reader = Reader(notification.person, insider=True, is_guest=is_guest)
+        events = await journal.read_room(room.stream)  # Its summary has no words of an open debate.
+        return describe_proposal(RoomView(events, reader), timezone) if events else None
+
     heading, text = _describe_room(notification, room, timezone)
     if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
         text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
@@ -80,6 +100,36 @@ async def describe_notification(
     return NotificationContent(
         heading=heading, title=sanitize_title(room.asked.question, "A decision"), text=text, link=link
     )
+
+
+def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | None:
+    """Tell a room's reader what leads, or return None if they have answered or it has been withdrawn."""
+    history = view.history
+    person = view.reader.person or ""
+    leader = view.shown.publish_option(find_leader(history))
+    if leader is None or person not in view.config.proposal.participants or find_response(history, person) != "none":
+        return None
+
+    record = view.build_record()
+    sentences = [record.headline, *view.describe_for_reader(record, timezone)]
+    return NotificationContent(
+        heading="Changed since you answered" if is_asked_again(history, person) else "Proposed",
+        title=sanitize_title(record.question, "A decision"),
+        text="\n".join(sentences),
+        link=f"#/rooms/{view.id}",
+        proposal=NotifiedProposal(option=leader.id, details=_list_details(record)),
+    )
+
+
+def _list_details(record: DecisionRecord) -> tuple[str, ...]:
+    """Return the lines of a record that somebody must know in order to agree, beyond its headline."""
+    lines = []
+    for section in record.sections:
+        if section.name in ("decision", "open_points"):
+            lines += [line for line in section.lines if line.casefold() not in record.headline.casefold()]
+    if record.written_by == "mediator":  # Then this line has any red line that is crossed.
+        lines.append(record.count)
+    return tuple(lines)
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
@@ -114,7 +164,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
             return "You are in", "You are part of this decision, and the room has your answer."
         case _:
             wait = f" {_describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
-            return "Invited", f"You are part of this decision. It has no vote from you yet.{wait}"
+            return "Invited", f"You are part of this decision. It has no answer from you yet.{wait}"
 
 
 def _describe_wait(deadline: datetime | None, timezone: str) -> str:
@@ -123,19 +173,6 @@ def _describe_wait(deadline: datetime | None, timezone: str) -> str:
         return "Your answer could change the result."
     until = deadline.astimezone(ZoneInfo(timezone))
     return f"The room waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({timezone})."
-
-
-def _describe_times(events: Sequence[FeedEvent], timezone: str, stated: str) -> str:
-    """Return a sentence with the decided hours on the reader's clock, or nothing if `stated` has all their words."""
-    times: list[str] = []
-    for event in events:
-        if event.status != "CANCELLED" and isinstance(event.start, datetime) and isinstance(event.end, datetime):
-            hours = describe_interval(Interval(start=event.start, end=event.end), ZoneInfo(timezone))
-            times.append(f"first on {hours}" if event.rrule else hours)
-
-    listed = "; ".join(dict.fromkeys(times))
-    new_words = set(_WORD.findall(listed)) - set(_WORD.findall(stated))
-    return f" Your time ({timezone}): {listed}." if new_words else ""
 
 
 def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
@@ -155,10 +192,8 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
         return "No decision", text
 
     events = RoomCalendar(room).list_events(person)
-    text += _describe_times(events, timezone, stated=text if timezone == closing.proposal.timezone else "")
-    if person in closing.not_attending:
-        text += " It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
-    elif person not in (*closing.proposal.participants, room.asked.opened_by):
+    text = "\n".join([text, *describe_for_person(closing.proposal, closing, person, timezone, headline=text)])
+    if person not in (*closing.proposal.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
     elif any(event.status == "TENTATIVE" for event in events):

@@ -6,13 +6,15 @@ from datetime import datetime, timedelta
 from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
-from negotiation.outcomes.turnout import list_answered
+from negotiation.outcomes.responses import choose_first_step, find_leader, find_response, is_asked_again
+from negotiation.outcomes.turnout import get_turnout, list_answered
 from negotiation.state import CountState, RoomHistory
 from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
-from parley.rooms.outcomes import Outcome
+from parley.options import Option
 from parley.rooms.submissions import (
+    Agreed,
     DeadlineChanged,
     IssuesReviewed,
     Joined,
@@ -22,7 +24,6 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-_LACKS_INPUT: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum", "incomplete"})
 _REMINDER_SHARE = 0.25
 _MAX_REMINDER_LEAD = timedelta(days=1)
 _GONE = "gone"
@@ -43,7 +44,9 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
     if history.status == "open" or not notifications:
         notifications += _invite(history)
     if not history.is_cancelled:
-        notifications += _ask(events, history)
+        proposals = list(_propose(history))
+        notifications += proposals
+        notifications += _ask(events, history, {proposal.person for proposal in proposals})
     notifications += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
 
     remind_in_s = None
@@ -79,7 +82,7 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
     joins = [stored for stored in history.submissions if isinstance(stored.event.submission, Joined)]
     joined = {stored.event.submission.person: stored.version for stored in joins}
     reopeners = {reopening.person for reopening in history.list_since_closing(Reopened)}
-    reopened = _find_latest(history, Reopened) if any(map(_is_announced, history.closings)) else 0
+    reopened = _find_latest(history, Reopened) if history.closings else 0
 
     for person in _list_readers(history):
         if joined.get(person, 1) < reopened:
@@ -89,12 +92,44 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
             yield NewNotification(person=person, kind="invited", version=joined.get(person, 1))
 
 
-def _ask(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
+def _propose(history: RoomHistory) -> Iterator[NewNotification]:
+    """Yield a notification of what leads for each participant whose answer the room lacks.
+
+    In a poll, or if no twin has a view, the lead moves with every vote. Then only those who are asked again are told.
+    """
+    leader = find_leader(history)
+    if leader is None or history.last_count.closed_by or get_turnout(history) is None:
+        return
+
+    participants = history.get_config().proposal.participants
+    is_from_twins = any(choose_first_step(history, person) == "agree" for person in participants)
+    version = _find_start_of_lead(history, leader)
+    for person in participants:
+        if is_asked_again(history, person) or (is_from_twins and find_response(history, person) == "none"):
+            yield NewNotification(person=person, kind="proposed", version=version)
+
+
+def _find_start_of_lead(history: RoomHistory, leader: Option) -> int:
+    """Return the stream version of the count since which nothing else has led, and the room has not closed."""
+    version = history.version
+    for count in reversed(history.completed_rounds):
+        assert count.result_event is not None
+        result = count.result_event.event.result
+        winner = None if result.outcome == "tied" else result.winner
+        if count.closed_by or (winner and not winner.is_same_result(leader)):
+            break
+        if winner:
+            version = count.result_event.version
+    return version
+
+
+def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) -> Iterator[NewNotification]:
     """Yield a notification for each person for whom the room has an open question.
 
     A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
-    All cards of a person count as one question, and whoever has voted is not called back for one.
+    All cards of a person count as one question. Whoever has voted or agreed, or is `told` what leads, is not called
+    back for one.
     """
     config = history.get_config()
     first_asked: dict[str, int] = {}
@@ -106,10 +141,12 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNot
             first_asked.setdefault(question.id, stored.version)
 
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
+    agreeing = {agreement.person for agreement in history.get_submissions().select(Agreed)}
+    spared = voters | agreeing | told
     latest = {
         question.person: first_asked[question.id]
         for question in history.list_open_questions()
-        if question.kind != "rating" or question.person not in voters
+        if question.kind != "rating" or question.person not in spared
     }
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
@@ -179,38 +216,28 @@ def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[N
 
 
 def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
-    """Yield a stream version, a person and their result at each announced closing, joining, removal or leaving.
+    """Yield a stream version, a person and their result at each closing, joining, removal or leaving.
 
     The result is only for comparing with their previous one. None means that there is nothing to tell them.
     """
     is_closed = False
-    is_announced = False
+    has_closed = False
 
     for stored in events:
         match stored.event:
             case ResultReached(closed_by=str()):
-                record = history.find_record(stored.version)
-                is_announced = is_announced or _is_announced(record)
-                is_closed = is_announced
-                if is_announced:
-                    for person, result in _identify_results(history, record):
-                        yield stored.version, person, result
+                is_closed = True
+                has_closed = True
+                for person, result in _identify_results(history, history.find_record(stored.version)):
+                    yield stored.version, person, result
             case Submitted(submission=Reopened()):
                 is_closed = False
             case Submitted(submission=Joined(person=person)):
                 yield stored.version, person, "late" if is_closed else None
             case Submitted(submission=Removed(person=person)):
                 yield stored.version, person, None
-            case Submitted(submission=Left(person=person)) if is_announced:
+            case Submitted(submission=Left(person=person)) if has_closed:
                 yield stored.version, person, _GONE
-
-
-def _is_announced(closing: CountState) -> bool:
-    """Return whether people are notified of a closing: always, unless twins closed it with too little input.
-
-    If twins alone know too little, their questions are all there is to say.
-    """
-    return closing.closed_by != "twins" or (closing.result is not None and closing.result.outcome not in _LACKS_INPUT)
 
 
 def _list_readers(history: RoomHistory, record: CountState | None = None) -> set[str]:

@@ -95,7 +95,7 @@ class NotificationWorker:
         """Mail a notification. Return the seconds until a retry, or None if none is needed.
 
         It is skipped without an address, if it is muted or out of attempts, or if it was read and cannot affect a
-        calendar. An invitation is also skipped if its room mails the person a question.
+        calendar. An invitation is also skipped if its room mails the person a question or a proposal.
         """
         recipient = await self._addresses.load(notification.person)
         if recipient.address is None or notification.kind in recipient.muted or notification.attempts > MAX_ATTEMPTS:
@@ -104,14 +104,15 @@ class NotificationWorker:
             return None
 
         is_invitation = notification.kind in ("invited", "reopened")
-        if is_invitation and "question" not in recipient.muted and await self._is_asked(notification):
+        if is_invitation and await self._is_asked(notification, recipient):
             return None
         return await self._track(self._send(notification, recipient), notification)
 
-    async def _is_asked(self, invitation: Notification) -> bool:
-        """Return whether the room has a question for the invited person, whose message has the same link."""
+    async def _is_asked(self, invitation: Notification, recipient: EmailSettings) -> bool:
+        """Return whether the room mails the invited person a question or a proposal, which has the same link."""
+        mailed = {"question", "proposed"}.difference(recipient.muted)
         latest = await self._inbox.list_latest(invitation.person, _RECENT_NOTIFICATIONS)
-        return any((other.stream, other.kind) == (invitation.stream, "question") for other in latest)
+        return any(other.stream == invitation.stream and other.kind in mailed for other in latest)
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Mail a CANCEL for a calendar event that is not over. Return the seconds until a retry, if one is needed."""
@@ -159,7 +160,7 @@ class NotificationWorker:
         base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
         room = next(iter(rooms), None)
-        content = await describe_notification(notification, room, self._registry, person.timezone)
+        content = await describe_notification(notification, room, self._registry, self._journal, person.timezone)
         if content is None:
             return
 

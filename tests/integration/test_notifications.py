@@ -25,6 +25,7 @@ from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
 from parley.people import Person, Project
 from parley.rooms.submissions import (
+    BallotAccepted,
     CloseRequested,
     ContextChanged,
     Joined,
@@ -232,6 +233,7 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
 
 @pytest.mark.parametrize(("muted", "expected"), [([], "Question for you"), (["question"], "Invited")])
 async def test_invitation_with_a_question_is_one_message(group: Group, muted: list[Any], expected: str) -> None:
+    group.configure(expected=2)
     await group.confirm(group.ben)
     await group.addresses.set_muted(group.ben, muted)
     await group.count()
@@ -246,6 +248,24 @@ async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone:
     await group.count("fri")
     [message] = await group.deliver()
     assert ("Your time" in read_text(message)) == is_added
+    assert "When:" not in read_text(message)
+
+
+async def test_proposal_is_mailed_in_place_of_the_invitation_and_again_if_it_changes(group: Group) -> None:
+    group.configure(mode="deliberate", expected=2)
+    await group.confirm(group.ben)
+    await group.count("fri")
+    messages = await group.deliver()
+    assert summarise(messages) == [("Proposed",), ("Proposed",)]
+    assert "Friday leads." in read_text(messages[0])
+    assert f"https://parley.example/#/rooms/{group.id}" in read_text(messages[0])
+
+    await group.count("fri", submission=ProfileChanged(person=group.ben))
+    assert await group.deliver() == []
+
+    await group.room.submit(ProfileChanged(person=group.ana))
+    await group.count("sun", submission=ProfileChanged(person=group.ben))
+    assert summarise(await group.deliver()) == [("Proposed",), ("Proposed",)]
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
@@ -258,7 +278,7 @@ async def test_awaited_person_is_reminded_once(group: Group) -> None:
     [reminder] = await group.deliver(minutes=45)
     assert reminder["Subject"] == "Deadline near: Café?"
     assert "your answer until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
-    await group.count("fri", "sun", submission=ProfileChanged(person=group.ben), unchecked=in_doubt)
+    await group.count("fri", "sun", submission=BallotAccepted(person=group.ben), unchecked=in_doubt)
     assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], ["invited"])
 
 
@@ -357,7 +377,7 @@ async def test_room_that_expects_more_answers_announces_nothing(group: Group) ->
 
 async def test_room_without_opinions_is_not_announced_as_decided(group: Group) -> None:
     await group.count()
-    assert summarise(await group.deliver()) == [("Question for you",)]
+    assert summarise(await group.deliver()) == [("No decision",)]
 
 
 async def test_message_survives_killed_workers_and_a_mail_outage(group: Group) -> None:

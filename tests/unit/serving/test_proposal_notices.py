@@ -1,0 +1,99 @@
+"""Who is told what the twins propose, and what a result means for its reader."""
+
+from typing import Any
+
+import pytest
+
+from parley.issues.request import IssueRequest
+from parley.rooms.submissions import Agreed, CloseRequested
+from serving.notifications.content import describe_proposal
+from serving.notifications.rules import derive_notifications
+from tests.unit.privacy.group import Group
+from tests.unit.privacy.polls import Poll, ask
+
+DINNER = ask("dinner", "pizza", "sushi")
+TASTES = "I love pizza. I like sushi."
+
+
+async def list_told(poll: Poll) -> dict[str, int]:
+    view = await poll.group.view(poll.room, "ana")
+    notifications = derive_notifications(view.events, poll.group.world.clock.now()).notifications
+    return {notice.person: notice.version for notice in notifications if notice.kind == "proposed"}
+
+
+async def agree(poll: Poll, person: str) -> None:
+    notice = describe_proposal(await poll.group.view(poll.room, person), "UTC")
+    await poll.submit(Agreed(person=person, option=notice.proposal.option))
+
+
+async def test_people_are_told_once_until_they_answer_or_the_room_closes() -> None:
+    poll = await Poll.open(DINNER, ana=TASTES)
+    first = await list_told(poll)
+    assert set(first) == {"ana", "ben", "cem"}
+
+    await agree(poll, "ana")
+    assert await list_told(poll) == {"ben": first["ben"], "cem": first["cem"]}
+    assert describe_proposal(await poll.group.view(poll.room, "ana"), "UTC") is None
+
+    await poll.submit(CloseRequested())
+    assert await list_told(poll) == {}
+
+
+async def test_people_are_told_again_if_something_else_leads() -> None:
+    poll = await Poll.open(DINNER, ana=TASTES)
+    first = await list_told(poll)
+    await agree(poll, "ana")
+    await poll.vote(ben="ny")
+
+    again = await list_told(poll)
+    assert set(again) == {"ana", "cem"}
+    assert again["cem"] > first["cem"]
+    notice = describe_proposal(await poll.group.view(poll.room, "ana"), "UTC")
+    assert notice.heading == "Changed since you answered"
+    assert notice.text.startswith("Sushi leads.")
+
+
+@pytest.mark.parametrize("terms", [{}, {"ana": TASTES, "mode": "poll"}, {"ana": TASTES, "secret": True}])
+async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> None:
+    poll = await Poll.open(DINNER, **terms)
+    await poll.vote(ben="yn")
+    assert await list_told(poll) == {}
+
+
+async def test_everybody_reads_only_their_own_tasks() -> None:
+    group = await Group.create(ana="I love cooking.", ben="I love driving.", cem="")
+    tasks = [
+        IssueRequest(name=name, kind="assignment", hours=hours) for name, hours in (("cooking", 3), ("driving", 1))
+    ]
+    poll = Poll(group, await group.decide(issues=tasks, question="Who does what?", expected=3))
+
+    assert (await poll.read("ana")).you.for_you == ["You have cooking, 3 hours."]
+    assert (await poll.read("cem")).you.for_you == ["You have no task."]
+    assert (await poll.read("outsider")).you.for_you == []
+    notice = describe_proposal(await group.view(poll.room, "ben"), "UTC")
+    assert notice.text.endswith("\nYou have driving, 1 hour.")
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "expected"),
+    [
+        ("12T18", "12T20", "Your time (Asia/Tokyo): Sunday 13 June 2027 03:00-05:00."),
+        ("12T00", "13T00", "When: Saturday 12 June 2027."),
+    ],
+)
+async def test_hours_are_on_the_readers_clock_and_days_stay(start: str, end: str, expected: str) -> None:
+    price = {"amount": 18, "currency": "EUR", "per": "person"}
+    times = {"start": f"2027-06-{start}:00Z", "end": f"2027-06-{end}:00Z"}
+    options = [{"label": "pizza", "attributes": {"prices": [price]}, **times}, {"label": "sushi"}]
+    poll = await Poll.open(IssueRequest(name="dinner", options=options), ana=TASTES)
+
+    view = await poll.group.view(poll.room, "ana")
+    assert view.build_state("Asia/Tokyo").you.for_you == [expected, "Price: 18 EUR per person."]
+
+
+async def test_an_open_secret_poll_tells_nobody_their_part() -> None:
+    poll = await Poll.open(IssueRequest(name="cooking", kind="assignment"), ana="I love cooking.", secret=True)
+    assert (await poll.read("ana")).you.for_you == []
+
+    await poll.submit(CloseRequested())
+    assert (await poll.read("ana")).you.for_you == ["You have cooking."]
