@@ -110,7 +110,7 @@ my-model: .venv/.ready ## Measure the README's results with your LLM, after a co
 	@$(PY) -m evals my-model $(ARGS)
 
 pictures: .venv/.dev ## Update the screenshots in the docs
-	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py
+	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py tests/e2e/page/test_agreeing.py
 	@for picture in docs/images/room.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
 load: .venv/.dev ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"

@@ -72,6 +72,9 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.press("Allow in this project")
     expect(conversation).to_contain_text("I love pizza.")
 
+    expect(tab.record).to_contain_text("The twins propose")
+    tab.press("Agree")
+    tab.expect_text("1 has answered")
     tab.press("Close the room")
     tab.press("Close it now")
     expect(tab.decision).to_contain_text("pizza")

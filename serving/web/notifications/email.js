@@ -10,6 +10,7 @@ const KINDS = [
   ["promoted", "I am made a member of a project"],
   ["seat", "Somebody asks me for a seat"],
   ["question", "There is a question for me"],
+  ["proposed", "The twins propose something, or I am asked again"],
   ["deadline", "A deadline is near"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision changes, with a calendar update"],

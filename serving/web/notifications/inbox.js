@@ -4,6 +4,7 @@ import { get, poll, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { actions, button, tag } from "../lib/widgets.js";
+import { AGREEMENT_IS_PUBLIC, agree, renderForYou } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -11,6 +12,8 @@ const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
 /** The kinds of notification that only say that a question waits. */
 const ANNOUNCEMENTS = ["question", "conflict", "seat"];
+/** The kinds of notification and of question that ask for an answer to a room. */
+const REQUESTS = ["proposed", "invited", "rating"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
 const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
@@ -37,6 +40,9 @@ export function renderBadge(me, room, signal) {
   return badge;
 }
 
+/** @param {string} line */
+const renderLine = (line) => h("p", { dir: "auto" }, line);
+
 /** @param {Api.NotificationOut} notification */
 const renderNotification = ({ heading, title, text, link, created_at, read }) =>
   h(
@@ -45,10 +51,42 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
     h(
       "a.spread",
       { href: link },
-      h("div", h("small", joinParts(heading, formatTime(created_at))), h("h3", title), h("p", text)),
+      h(
+        "div",
+        h("small", joinParts(heading, formatTime(created_at))),
+        h("h3", title),
+        text.split("\n").map(renderLine),
+      ),
       !read && tag("New", "chosen"),
     ),
   );
+
+/**
+ * What leads in a room, in full, so that the reader can agree without opening it.
+ * @param {Session} me @param {Api.NotificationOut} notification
+ */
+function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
+  const [headline, ...own] = text.split("\n");
+  const sendAgreement = async () => {
+    try {
+      await agree(room_id, me.uid, proposal.option);
+      await markRead(me, { room_id });
+    } finally {
+      navigate(); // After a refusal too, since something else may lead by now.
+    }
+  };
+  return h(
+    ".card.stack.question.notice",
+    { role: "group", "aria-label": `${heading}: ${title}` },
+    h("h2", heading),
+    h("a", { href: link }, title),
+    h("p", { dir: "auto" }, h("b", headline)),
+    renderForYou(own),
+    proposal.details.map(renderLine),
+    actions(button("Agree", sendAgreement, { class: "primary" }), h("a.button", { href: link }, "Read more or object")),
+    h("small", AGREEMENT_IS_PUBLIC),
+  );
+}
 
 /**
  * Whether a notification announces one of these questions.
@@ -68,6 +106,7 @@ export async function inboxView({ me }) {
     get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
     renderEmailSettings(me),
   ]);
+  const proposals = h(".stack.questions");
   const waiting = h(".stack.questions", { "aria-live": "polite" });
   const list = h("ul.rows");
   const more = actions();
@@ -77,13 +116,22 @@ export async function inboxView({ me }) {
   /** @type {Api.Question[]} */
   let questions = [];
   let offset = 0;
+  const listProposals = () => [...loaded.values()].filter(({ proposal }) => proposal);
+  /** A proposal stands for its room's other requests to answer. @param {string} room @param {string} kind */
+  const isCovered = (room, kind) => REQUESTS.includes(kind) && listProposals().some(({ room_id }) => room_id === room);
   const showList = () => {
-    const news = [...loaded.values()].filter((notification) => !announces(notification, questions));
+    const news = [...loaded.values()]
+      .filter((notification) => !announces(notification, questions))
+      .filter(({ room_id, kind }) => !isCovered(room_id, kind));
     fill(list, news.map(renderNotification)).hidden = !news.length;
   };
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
     for (const notification of notifications) loaded.set(notification.id, notification);
+    fill(
+      proposals,
+      listProposals().map((notification) => renderProposal(me, notification)),
+    );
     showList();
     offset += PAGE_SIZE;
     fill(
@@ -101,7 +149,9 @@ export async function inboxView({ me }) {
     if (found.length) nothing.remove();
     fill(
       waiting,
-      questions.map((question) => renderQuestion(question, () => navigate())),
+      questions
+        .filter(({ room, kind }) => !isCovered(room, kind))
+        .map((question) => renderQuestion(question, () => navigate())),
     );
     showList();
   });
@@ -114,6 +164,7 @@ export async function inboxView({ me }) {
         inbox.unread > 0 &&
         button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
     ),
+    proposals,
     waiting,
     h(".columns", newest ? h(".stack", list, more) : nothing, settings),
   ];

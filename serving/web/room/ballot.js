@@ -2,9 +2,10 @@
 
 import { Problem, post } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
-import { field, input, toast } from "../lib/widgets.js";
+import { field, input, quietButton, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
 import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
+import { announceChange } from "./status.js";
 
 /** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice" | "secret">} Paper */
 
@@ -142,7 +143,7 @@ export function createBallot(onChange) {
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
   const isEmpty = () => !shown.length && !proposal;
-  return { element, show, read, clearIdeas, isEmpty, isLeftToTwin, getVersion: () => version };
+  return { element, show, read, clearIdeas, isEmpty, isMarked, isLeftToTwin, getVersion: () => version };
 }
 
 /** @param {ReturnType<typeof createBallot>} ballot */
@@ -151,8 +152,15 @@ export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right
 /** @param {string} id @param {string} uid @param {number} version */
 export async function acceptBallot(id, uid, version) {
   await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version });
-  toast("Your twin answers for you.");
+  toast("Your answer is in.");
 }
+
+/** @param {string} id @param {string} uid */
+export const renderDelegation = (id, uid) =>
+  quietButton("Leave it to my twin", async () => {
+    await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, delegate: true }).finally(announceChange);
+    toast("Your twin answers for you.");
+  });
 
 /** @param {Paper} paper */
 function renderTerms({ sections, proposal, notice, secret }) {

@@ -17,9 +17,9 @@ export function createNextSteps() {
   let loading;
   /** @param {Room} state */
   const update = async (state) => {
-    const { me, room_id, status, winner, voted, config } = state;
+    const { me, room_id, status, winner, response, config } = state;
     const isDecided = status === "closed" && Boolean(winner);
-    element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && voted.includes(me.uid)));
+    element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && response !== "none"));
     if (element.hidden) return email.present(false, false);
     redraw(limits, isDecided, () => [
       isDecided ? "Not possible for you? " : "Let your twin rule out what never works for you. ",

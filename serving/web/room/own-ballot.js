@@ -1,89 +1,113 @@
-// The reader's own ballot in a room. Updates of the room keep what they have entered.
+// The reader's own ballot in a room, and their objection. Updates of the room keep what they have entered.
 
-import { get, put } from "../lib/api.js";
+import { textBox } from "../conversation/conversation.js";
+import { Problem, get, post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
-import { acceptBallot, createBallot, describeSending } from "./ballot.js";
+import { actions, createFoldedCard, field, form, quietButton, tag, toast } from "../lib/widgets.js";
+import { acceptBallot, createBallot, describeSending, renderDelegation } from "./ballot.js";
+import { ASKED_AGAIN, isProposed } from "./response.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
-const ANSWERED = { you: "Accepted", twin: "Your twin has answered" };
+const MAX_REASON = 2000; // characters
+const ANSWERED = { agreed: "Agreed", accepted: "Accepted", delegated: "Left to your twin" };
 
 /**
- * Whether the room takes the reader's vote without their reopening it.
- * @param {Room} state
+ * Return the `element`, `update(state)`, `unfold()`, `object()` and `isInUse()`.
+ * @param {Room} first
  */
-export function wantsVote({ status, closed_by, result, me }) {
-  if (status !== "closed") return status === "open";
-  const isAsked = result.questions.some(
-    ({ person, kind }) => person === me.uid && ["opinion", "rating"].includes(kind),
-  );
-  return closed_by === "twins" && (isAsked || !result.winner);
-}
+export function createOwnBallot(first) {
+  const ids = { id: first.room_id, uid: first.me.uid };
+  let current = first;
+  let isInUse = false;
 
-/**
- * Whether a card asks the reader in the ballot's place. In an open room, their first answer is the whole ballot.
- * @param {Room} state
- */
-export function showsCard({ rounds, result, has_answered, me }) {
-  const hasCard = result?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
-  return Boolean(hasCard) && (rounds.some(({ closed_by }) => closed_by === "twins") || has_answered);
-}
-
-/** Return the `element`, `update(state)` and `unfold()`. */
-export function createOwnBallot() {
   const send = h("button.primary", "Send my answer");
   const progress = h("span");
+  const askedAgain = h("p.asked-again", ASKED_AGAIN);
+  const delegation = renderDelegation(ids.id, ids.uid);
+  const reason = textBox("", { required: false, rows: 2, maxlength: MAX_REASON });
+  const objection = field("What should change?", reason, "Optional. Everybody in this room sees it with your name.");
+  objection.hidden = true;
   const ballot = createBallot(() => fill(send, describeButton()));
-  /** @type {Room} */
-  let current;
+  ballot.element.addEventListener("click", () => (isInUse = true));
+
   const describeButton = () => {
-    if (current.status === "open") return describeSending(ballot);
-    return wantsVote(current) ? "Send my answer" : "Reopen and send my answer";
+    if (current.status !== "open") return "Reopen and send my answer";
+    return objection.hidden ? describeSending(ballot) : "Send my objection";
+  };
+  const finish = () => {
+    isInUse = false;
+    objection.hidden = true;
+    card.element.open = false;
+    fill(send, describeButton());
   };
 
   /** @param {Api.VoteIn} vote */
   const cast = async (vote) => {
-    const body = { ...vote, reopen: !wantsVote(current) };
-    await put("/rooms/{id}/votes/{uid}", { id: current.room_id, uid: current.me.uid, body }).finally(announceChange);
+    const body = { ...vote, reopen: current.status !== "open" };
+    await put("/rooms/{id}/votes/{uid}", { ...ids, body }).finally(announceChange);
     ballot.clearIdeas();
     toast("Your answer is in.");
   };
+  const sendObjection = async () => {
+    const text = reason.value.trim();
+    if (ballot.isMarked()) {
+      await cast({ ...ballot.read(), why: text || null, post_why: true });
+    } else if (text) {
+      await post("/rooms/{id}/messages", { id: ids.id, body: { text, person: ids.uid } }).finally(announceChange);
+      toast("Your comment is posted. It is not a vote.");
+    } else {
+      throw new Problem({ detail: "Say what should change, or mark an option." });
+    }
+    reason.value = "";
+  };
+  const submit = () => {
+    if (!objection.hidden) return sendObjection();
+    if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
+    return acceptBallot(ids.id, ids.uid, ballot.getVersion()).finally(announceChange);
+  };
   const giveScores = () => {
     const version = ballot.getVersion();
-    openVoteDialog(current, (vote) => cast({ ...vote, version }));
+    openVoteDialog(current, (vote) => cast({ ...vote, version }).then(finish));
   };
-  const scores = quietButton("Give exact scores", giveScores);
-  const submit = async () => {
-    if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
-    await acceptBallot(current.room_id, current.me.uid, ballot.getVersion()).finally(announceChange);
-    await update(current); // The room itself may not change.
-  };
-  const voting = form(submit, ballot.element, actions(send, scores));
+
+  const buttons = actions(send, delegation, quietButton("Give exact scores", giveScores));
+  const voting = form(() => submit().then(finish), askedAgain, objection, ballot.element, buttons);
   const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
+
+  const object = () => {
+    isInUse = true;
+    objection.hidden = false;
+    fill(send, describeButton());
+    card.unfold();
+    reason.focus({ preventScroll: true });
+    card.element.scrollIntoView();
+  };
 
   /** @param {Room} state */
   const update = async (state) => {
+    const { status, response, config } = state;
+    if (response !== current.response && response in ANSWERED) finish();
     current = state;
-    const { me, room_id, voted, config } = state;
-    if (!state.isParticipant || !(wantsVote(state) || state.may_reopen)) return card.present(false, false);
-    const paper = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid });
+    if (!state.isParticipant || !(status === "open" || state.may_reopen)) return card.present(false, false);
+    const paper = await get("/rooms/{id}/ballots/{uid}", ids);
     if (state !== current) return;
+
+    const isAwaited = status === "open" && response === "none" && !isProposed(state);
+    const lacksOpinions = state.closed_by === "twins" && !state.winner;
+    askedAgain.hidden = !(isAwaited && state.is_asked_again);
+    delegation.hidden = !isAwaited;
     ballot.show(paper, config.proposal.timezone);
-    fill(
-      progress,
-      voted.includes(me.uid) ? renderProgress(paper) : paper.answered_by && tag(ANSWERED[paper.answered_by], "good"),
-    );
-    const isAwaited =
-      paper.answered_by !== "you" || (voted.includes(me.uid) && paper.proposal && !paper.proposal.answer);
-    card.present(!ballot.isEmpty(), wantsVote(state) && Boolean(isAwaited) && !showsCard(state));
+    fill(progress, renderProgress(response, paper));
+    card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
   };
-  return { element: card.element, update, unfold: card.unfold };
+  return { element: card.element, update, unfold: card.unfold, object, isInUse: () => isInUse };
 }
 
-/** @param {Api.OwnBallot} paper */
-function renderProgress({ sections, proposal }) {
-  if (proposal && !proposal.answer) return tag("Proposal not answered", "fair");
+/** @param {Room["response"]} response @param {Api.OwnBallot} paper */
+function renderProgress(response, { sections }) {
+  if (response === "none") return null;
+  if (response !== "voted") return tag(ANSWERED[response], "good");
   const open = sections
     .flatMap(({ rows }) => rows)
     .filter(({ answer, suggested, option }) => !answer && !suggested && !option.attributes.stands_for);

@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderNextStep, renderReversal } from "./manage.js";
+import { isProposed, renderForYou } from "./response.js";
 import { isActive } from "./status.js";
 import { renderTimeline } from "./timeline.js";
 import { describeTime, isDated } from "./times.js";
@@ -13,23 +14,36 @@ const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
 
 /**
- * What was decided, or what leads, and what remains to be done.
+ * What was decided or what leads, and what that means for the reader.
+ * @param {Room} state
+ */
+export function renderHeadline(state) {
+  const { record, for_you, voted } = state;
+  const isMediated = record.written_by === "mediator";
+  const times = new Set(listChosen(state).map((candidate) => describeTime(candidate, state)));
+  return [
+    isProposed(state) && (isMediated || !voted.length) && h("p.kicker", "The twins propose"),
+    h("h2.headline", { dir: "auto" }, record.headline),
+    (isMediated || state.status !== "open") && h("p.count", { dir: "auto" }, record.count), // It may name a red line.
+    renderForYou(for_you),
+    !state.isParticipant && [...times].map((time) => h("p", capitalise(time))),
+  ];
+}
+
+/**
+ * The result's details, and what remains to be done.
  * @param {Room} state
  */
 export function renderOutcome(state) {
   const { record, result, status, room_id: id } = state;
   const chosen = listChosen(state);
   const action = state.actions.at(-1);
-  const times = new Set(chosen.map((candidate) => describeTime(candidate, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
   /** @param {Api.RecordSection} section */
   const repeatsHeadline = ({ name, lines }) =>
     name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
-    h("h2.headline", { dir: "auto" }, record.headline),
-    h("p.count", { dir: "auto" }, record.count),
-    [...times].map((time) => h("p", capitalise(time))),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),

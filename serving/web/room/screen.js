@@ -1,4 +1,4 @@
-// A room is one screen: the ballot or the result, the votes and the conversation. The rest is folded under "More".
+// A room is one screen: what leads or the ballot, the votes and the conversation. The rest is folded under "More".
 
 import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
@@ -11,15 +11,16 @@ import { createDebate } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
-import { createOwnBallot, showsCard, wantsVote } from "./own-ballot.js";
+import { createOwnBallot } from "./own-ballot.js";
 import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
 import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
-import { renderOutcome } from "./record.js";
+import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
+import { findLeader, isProposed, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 
 const MAX_HEADLINE = 80; // characters
@@ -36,8 +37,8 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
  */
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
-  const shared = createSharedParts(remove);
-  const ballot = createOwnBallot();
+  const ballot = createOwnBallot(first);
+  const shared = createSharedParts(remove, ballot.object);
   const participation = createParticipation(isAlone);
   const own = createPrivateParts(ballot.unfold);
   const nextSteps = createNextSteps();
@@ -48,7 +49,16 @@ export function createScreen(first, remove) {
   const seatRequests = h(".stack");
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
-  const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, shared.outcome, why.element);
+  const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, [
+    shared.headline,
+    shared.response,
+    shared.outcome,
+    why.element,
+  ]);
+  const questions = h(".stack", own.conflicts, own.questions, shared.precedents);
+  const top = h(".stack");
+  const belowProposal = h(".stack");
+  const belowResult = h(".stack");
   const beforeResult = h(".stack");
   const afterResult = h(".stack");
   const folded = h(".stack");
@@ -57,17 +67,19 @@ export function createScreen(first, remove) {
     h("summary", h("h2", "More")),
     h(".stack.cards", shared.controls, folded, participation.people, shared.cost, shared.endings),
   );
+  const title = h("h1", { class: first.question.length > MAX_HEADLINE && "long" }, first.question);
+  title.addEventListener("click", () => title.classList.add("whole"));
   const children = [
     renderBackLink(first),
-    h("h1", { class: first.question.length > MAX_HEADLINE && "long" }, first.question),
+    title,
     renderOrigin(first),
     shared.status,
     h(
       ".room-columns",
       h(
         ".stack.cards",
-        [shared.draft, own.conflicts, own.questions, own.card, shared.precedents, participation.seatOffer],
-        [beforeResult, record, own.notices, seatRequests, shared.plan],
+        [shared.draft, top, participation.seatOffer],
+        [beforeResult, record, belowProposal, own.card, belowResult, own.notices, seatRequests, shared.plan],
         [shared.grid, offers.element, afterResult, nextSteps.element],
       ),
       debate.element,
@@ -78,12 +90,20 @@ export function createScreen(first, remove) {
   /** @param {HTMLElement} part @param {HTMLElement} place */
   const move = (part, place) => part.parentElement === place || place.append(part);
   /** @param {Room} state */
+  const placeBallot = (state) => {
+    if (state.status === "open") return isProposed(state) ? belowResult : beforeResult;
+    return state.closed_by === "twins" ? belowResult : folded;
+  };
+  /** @param {Room} state */
   const update = (state) => {
     const isOpen = state.status === "open";
+    const awaitsAgreement = isProposed(state) && state.response === "none";
+    title.classList.toggle("clipped", awaitsAgreement); // A long question would push Agree off a phone's screen.
     record.hidden = state.status === "draft";
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
-    move(ballot.element, isOpen ? beforeResult : wantsVote(state) ? afterResult : folded);
+    move(questions, awaitsAgreement ? belowProposal : top);
+    if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.email, isOpen ? nextSteps.element : folded);
     // Once it is in view, it stays there, so that sending a position does not make it vanish.
     if (position.element.parentElement !== afterResult)
@@ -94,13 +114,15 @@ export function createScreen(first, remove) {
   return { children, seatRequests, update };
 }
 
-/** @param {Parameters<typeof renderEndings>[1]} remove */
-function createSharedParts(remove) {
+/** @param {Parameters<typeof renderEndings>[1]} remove @param {Action} onObject */
+function createSharedParts(remove, onObject) {
   const parts = {
     status: h("p.status"),
     draft: h("div"),
     precedents: h(".stack"),
-    outcome: h(".stack", { "aria-live": "polite" }),
+    headline: h(".stack.headlines", { "aria-live": "polite" }),
+    response: h(".stack"),
+    outcome: h(".stack"),
     grid: h("div"),
     controls: actions(),
     plan: h("div"),
@@ -113,6 +135,9 @@ function createSharedParts(remove) {
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
+    redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
+    const answer = [findLeader(state)?.id, state.response, state.is_asked_again, state.first_step];
+    redraw(parts.response, answer, () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
@@ -149,7 +174,7 @@ function createPrivateParts(unfoldBallot) {
     const render = (question) => renderQuestion(question, announceChange, state);
     const others = asked.filter(({ kind }) => ["unknown", "limits", "unread", "aside"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
-    const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
+    const card = ["voted", "accepted"].includes(state.response) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
     redraw(parts.questions, [others, state.status], () => others.map(render));

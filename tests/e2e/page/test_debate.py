@@ -133,8 +133,12 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         tab.check_layout("live")
 
         script.may_mediate.set()
-        expect(tab.page.get_by_role("radiogroup", name="proposal")).to_contain_text(" ".join(DECISION))
+        expect(tab.record).to_contain_text("The twins propose")
+        expect(tab.record).to_contain_text(DECISION[1])
+        expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
         tab.check_layout("proposal")
+        tab.unfold("Your answer")
+        expect(tab.page.get_by_role("radiogroup", name="proposal")).to_contain_text(" ".join(DECISION))
         tab.press("Ask the twins to debate again")
         tab.expect_text("The twins will debate again.")
         assert client.api.wait_for_room(room["room_id"]).you.passes_left == 1

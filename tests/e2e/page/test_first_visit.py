@@ -33,5 +33,5 @@ def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, cl
     tab.check_layout("undecided")
     tab.press("Ida")
     tab.page.get_by_role("radiogroup", name="Sushi").get_by_role("radio", name="Yes").check()
-    tab.press("Send my ratings")
+    tab.press("Reopen and send my answer")
     expect(tab.decision).to_contain_text("Sushi", ignore_case=True)

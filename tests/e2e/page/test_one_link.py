@@ -146,6 +146,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     laptop.expect_text("a link is on its way")
     laptop.page.goto(find_link(mail.wait_for("omar@example.org", "Sign in")))
     laptop.press("Continue as Omar")
+    laptop.press("Object")
     expect(laptop.page.get_by_role("radiogroup", name="Saturday")).to_contain_text("From your twin")
     inspect(laptop, "prefilled")
 
@@ -191,23 +192,26 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.expect_text("This goes to Uma, Vik and Wes.")
     inspect(tess, "ask-again")
     tess.press("Ask the group")
-    tess.expect_text("From your twin")
-    inspect(tess, "prefilled")
+    tess.expect_text("The twins propose")
+    inspect(tess, "second-proposal")
     for tab in (tess, *friends.values()):
         tab.page.goto("about:blank")
         tab.page.goto(link)
-        tab.press("Looks right")
-        tab.expect_text("Your twin answers for you.")
+        tab.press("Agree")
+        tab.expect_text("You have agreed.")
         assert count_clicks_and_fields(tab) == [1, 0]
     expect(tess.decision).to_have_text("Decided: curry.")
-    expect(tess.page.get_by_role("region", name="Votes")).to_have_count(0)
+    expect(tess.page.get_by_role("region", name="Votes")).to_contain_text("4 yes")
     inspect(tess, "second-result")
 
     tess.follow("Ask them something else")
     tess.type("What shall we decide?", "Dinner: pizza, sushi or curry?")
     tess.press("Continue")
     tess.press("Ask the group")
-    expect(tess.decision).to_contain_text("sushi")  # The twins know this very question, so nobody has to tap.
+    tess.expect_text("Sushi leads. Waiting for 4 people.")  # The twins know this very question, but do not answer it.
+    tess.press("Close the room")
+    tess.press("Close it now")
+    expect(tess.decision).to_contain_text("sushi")
     inspect(tess, "third-result")
     [project] = asker.get("/me").json()["projects"]
     assert len(asker.get(f"/projects/{project}/decisions").json()) == 3, "No dinner has replaced another."
@@ -216,6 +220,8 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.type("What shall we decide?", "Lunch: curry or ramen?")
     tess.press("Continue")
     tess.press("Ask the group")
+    tess.expect_text("The twins propose")
+    tess.unfold("Your answer")
     tess.expect_text("From your twin")
     expect(tess.page.get_by_role("button", name="Looks right")).to_have_count(0)  # Her twin does not know ramen.
     refusal = asker.post(f"/rooms/{tess.page.url.rpartition('/')[2]}/ballots/{uid}/accept")
@@ -227,7 +233,7 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.press("Get the link")
     friends["Uma"].page.goto(tess.page.get_by_label("Invitation link").input_value())
     friends["Uma"].press("Looks right")
-    friends["Uma"].expect_text("Your twin answers for you.")
+    friends["Uma"].expect_text("Your answer is in.")
 
 
 def ask_first_question(tab: Tab) -> str:
@@ -292,7 +298,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
 
 
 def ask_second_question(tab: Tab) -> None:
-    """Make the guests members, and ask a question that the twins answer without their people."""
+    """Make the guests members, and ask a question on which the twins have a view."""
     tab.follow("All rooms")
     tab.press("Make all guests members")
     tab.press("Make them members")
@@ -302,7 +308,7 @@ def ask_second_question(tab: Tab) -> None:
     tab.type("How many are you?", "")
     tab.press("Ask the group")
     tab.expect_text("Thursday leads")
-    tab.expect_text("4 have answered")
+    tab.expect_text("Nobody has answered yet")
 
 
 # --- over HTTP

@@ -246,6 +246,8 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.press("Add an option")
     tab.page.keyboard.type("Curry")
     tab.press("Save")
+    tab.expect_text("The twins propose")
+    tab.press("Object")
     expect(tab.page.get_by_role("radiogroup", name="Curry")).to_be_visible()
     tab.unfold("People")
     tab.press("Set who is optional")

@@ -100,6 +100,8 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.page.get_by_label("Drop the least-liked option instead").check()
     tab.check_layout("drop-preview")
     tab.press("Ask the group")
+    tab.press("Agree")
+    client.api.accept_ballot(tab.last_segment, people[1], delegate=True)
     expect(tab.decision).to_contain_text('dropping "sushi"')
     tab.check_layout("drop-result")
     tab.unfold("More")
@@ -124,8 +126,7 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer,
     tab.page.get_by_role("group", name="paint it").get_by_label("Not the same person as").fill("sand the boat")
     tab.check_layout("task-form")
     tab.press("Ask the group")
-    tab.mark("sand the boat", "Yes")
-    tab.press("Send my answer")
+    expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Jul 2026")
 
     rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
     expect(rows).to_contain_text(["6 Jul to 16 Jul", "17 Jul to 31 Jul · 14 h · after sand the boat"])

@@ -20,19 +20,20 @@ def test_a_task_split_is_listed_by_person(server: RunningServer, client: ApiClie
     tab.check_layout("tasks")
 
 
-def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_vote_turns_a_best_guess_into_a_decision(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-card", {"quinn": {"notes.md": "I like pizza. I love sushi."}, "rosa": {}})
     room = client.decide("page-card", "Dinner: pizza or sushi?", people)["room_id"]
     tab.open_as(people[1], f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Best guess")).to_be_visible()
+    expect(tab.page.locator(".rating-card")).to_have_count(0)
+    tab.unfold("Your answer")
     tab.mark("pizza", "Yes")
     tab.mark("sushi", "No")
     expect(tab.page.get_by_role("radiogroup")).to_have_count(2)
-    tab.check_layout("card")
-    tab.press("Send my ratings")
+    tab.check_layout("best-guess")
+    tab.press("Reopen and send my answer")
     expect(tab.decision).to_contain_text("pizza")
     expect(tab.page.get_by_role("heading", name="Best guess")).to_have_count(0)
-    tab.unfold("More")
     tab.unfold("Your answer")
     tab.mark("sushi", "Yes")
     tab.press("Reopen and send my answer")
@@ -64,21 +65,21 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     expect(asked).to_have_count(0)
 
 
-def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_an_option_in_doubt_is_ruled_out_on_the_ballot(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"access.md": "I use a wheelchair."}
     sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
-    room = client.decide("page-limits", "What shall we do: bowling or karaoke?", people)["room_id"]
+    room = client.decide("page-limits", "What shall we do: bowling or karaoke?", people, expected=2)["room_id"]
     tab.open_as(sefa, f"{server.url}/#/rooms/{room}")
-    tab.press("Yes")
-    expect(tab.page.locator(".rating-card")).to_contain_text("wheelchair")
-    tab.mark("bowling", "Cannot")
+    expect(tab.page.get_by_role("radiogroup", name="bowling")).to_contain_text("May conflict")
+    tab.mark("bowling", "No")
     tab.mark("karaoke", "If need be")
     tab.check_layout("cannot")
-    tab.press("Send my ratings")
-    expect(tab.decision).to_contain_text("karaoke")
+    tab.press("Send my answer")
+    tab.unfold("Why?")
+    tab.expect_text("Ruled out: bowling")
 
 
-def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
+def test_the_ballot_reopens_the_room_and_moves_a_guessed_time(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     people = client.create_group(
@@ -89,12 +90,10 @@ def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
     tab.press("Odile")
     expect(tab.page.get_by_text("To vote, continue as")).to_have_count(0)
     expect(tab.decision).to_contain_text("10:00")
-    expect(tab.page.locator(".rating-card")).to_be_visible()
     tab.unfold("Your answer")
-    expect(tab.page.locator(".rating-card")).to_be_hidden()
     tab.mark("10:00", "No")
     tab.mark("15:00", "Yes")
-    tab.press("Send my answer")
+    tab.press("Reopen and send my answer")
     expect(tab.decision).to_contain_text("15:00")
 
 
@@ -156,7 +155,7 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     room = client.decide(client.create_project("page-zones", *people), question, people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.press("Lou")
-    expect(tab.record).to_contain_text("1 Mar 2027, 08:00")
+    expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")
     tab.check_layout("local-time")
     client.ask(people[1], "I love chess.")
     tab.page.goto(f"{server.url}/#/profile")
