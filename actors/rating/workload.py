@@ -25,11 +25,15 @@ _LEAST_HOURS = 0.01
 def list_capacities(
     profile: Profile, period: Period | None, proposal: RoomQuestion
 ) -> Iterator[tuple[ProfileEntry, Capacity]]:
-    """Yield the person's limits on work that hold in a period or, without one, in the week after the question."""
-    span = Interval(start=proposal.asked_at, end=proposal.asked_at + timedelta(weeks=1))
-    if period:
-        span = span_days(period.start, period.end, load_zone(profile.timezone))
+    """Yield the person's limits on work that hold in a period.
+
+    Work without one lasts from the question until a week after it, or after the limit was stated if that was later.
+    """
     for entry in profile.limits:
+        if period:
+            span = span_days(period.start, period.end, load_zone(profile.timezone))
+        else:
+            span = Interval(start=proposal.asked_at, end=max(proposal.asked_at, entry.stated_at) + timedelta(weeks=1))
         if isinstance(entry.value, Capacity) and entry.holds_during(span.start, span.end):
             yield entry, entry.value
 

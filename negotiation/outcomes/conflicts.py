@@ -17,6 +17,7 @@ from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.submissions import Left, Removed, Vote
 from parley.rooms.summary import Closing, Departure
+from parley.schedule import span_days
 
 type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
 
@@ -253,10 +254,12 @@ def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime)
 
 
 def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> datetime | None:
-    """Return when the last time among the choices ends, or None if they have no time."""
+    """Return when the last time or task among the choices ends, or None if they have no time."""
     issues = {issue.name: issue for issue in proposal.issues}
     ends: list[datetime] = []
     for choice in choices:
+        if choice.dates:
+            ends.append(span_days(choice.dates.start, choice.dates.end, ZoneInfo(proposal.timezone)).end)
         for subject in map(issues[choice.issue].find_booked, choice.candidates):
             for after in (proposal.asked_at, now):  # a series is listed for a limited time ahead
                 ends += [time.end for time in subject.list_times(ZoneInfo(proposal.timezone), after)]

@@ -84,7 +84,7 @@ class Skill(BaseValue):
 
 
 class Workload(ExtractedClaim):
-    """For work."""
+    """For work. 0 if they can do none."""
 
     kind: Literal["capacity"]
     amount: float

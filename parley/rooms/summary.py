@@ -53,7 +53,7 @@ class Closing(Value):
             attended = tuple(
                 part for part in choice.candidates if person not in self.list_absent(choice.issue, part.id)
             )
-            choices.append(Choice(issue=choice.issue, candidates=attended))
+            choices.append(choice.replace(candidates=attended))
         return choices
 
 
