@@ -24,7 +24,7 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.profile.plain_views import widen_plain_view
-from parley.profile.sources import CONVERSATION
+from parley.profile.sources import COMMENT, CONVERSATION, POSTED
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.quotation import split_quotable
@@ -87,7 +87,7 @@ class Recorder:
         if isinstance(first.event, WordsPosted):
             pending = await self._list_posts(first, event_ids)
             project_id = first.event.project
-            known = self._select_known_to_project(known, project_id)
+            known = self._select_known_to_post(known, first.event)
             projects = [project for project in projects if project.id == project_id]
 
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
@@ -146,15 +146,21 @@ class Recorder:
         person = self._person
         return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
-    def _select_known_to_project(self, entries: Sequence[ProfileEntry], project: str | None) -> list[ProfileEntry]:
-        """Keep the non-private entries that come from posts to a project, or that the twin may say there unasked.
+    def _select_known_to_post(self, entries: Sequence[ProfileEntry], post: WordsPosted) -> list[ProfileEntry]:
+        """Keep the non-private entries that come from posts to its project, or that the twin may say there unasked.
 
         Others write a post's context and may read the result, so a post is extracted with only these.
+        A comment is never spoken from, so it may also correct the person's earlier comments in that project.
         """
-        policy = DisclosurePolicy(self._fold, project or "", default_mode=self._dependencies.default_mode)
-        sayable = {entry.id for entry in policy.list_sayable()}
-        known = [entry for entry in entries if not entry.private and (entry.id in sayable or policy.is_posted(entry))]
-        return [entry for entry in known if entry.scope.project in (None, project)]
+        policy = DisclosurePolicy(self._fold, post.project or "", default_mode=self._dependencies.default_mode)
+        sources = POSTED if post.comment else (CONVERSATION,)
+        ids = {entry.id for entry in policy.list_sayable()}
+        for entry in entries:
+            if entry.source_file in sources and self._fold.state.projects.get(entry.id) == policy.project:
+                ids.add(entry.id)
+
+        known = [entry for entry in entries if entry.id in ids and not entry.private]
+        return [entry for entry in known if entry.scope.project in (None, post.project)]
 
     async def _load(self, event_id: str) -> _Message:
         """Load a message, choice or post by its journal ID. Raises Fenced if it was erased."""
@@ -165,10 +171,11 @@ class Recorder:
         return select([stored], MessageSent, ChoiceMade, WordsPosted)[0]
 
     async def _list_posts(self, first: _Message, ids: Collection[str]) -> list[_Message]:
-        """List the posts to extract together: `first`, and those with these IDs that follow it in its project."""
+        """List the posts to extract together: `first`, and those with these IDs that follow it in the same place."""
         following = await self._journal.read(self._stream, after=first.version - 1, limit=_POSTS_PER_COMMIT)
         posts = [post for post in select(following, WordsPosted) if str(post.id) in ids]
-        return [post for post in posts if post.event.project == posts[0].event.project]
+        place = (posts[0].event.project, posts[0].event.room)
+        return [post for post in posts if (post.event.project, post.event.room) == place]
 
     async def _build_sources(self, pending: Sequence[_Message]) -> list[SourceText]:
         """Build the extractor's input for each message, without the sentences forgotten while it was waiting."""
@@ -307,6 +314,9 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
+        case WordsPosted(project=project, comment=str()):  # Its room has the words, and nobody else may hear them.
+            kept = statement.keep_back().replace(source_file=COMMENT)
+            return PreferenceStated(statement=kept, project=project, post=str(source.id))
         case WordsPosted(project=project):
             return PreferenceStated(
                 statement=statement.replace(source_file=CONVERSATION), project=project, post=str(source.id)

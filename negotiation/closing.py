@@ -3,6 +3,7 @@
 import logging
 from collections.abc import Awaitable, Callable, Collection
 
+from negotiation.comments import find_next_pass
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, book_result
 from negotiation.lifecycle import find_close_reason, list_lasting_questions
@@ -18,7 +19,7 @@ from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, DeadlinePassed, Left
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PassRequested
 from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
@@ -101,18 +102,23 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
 
 
 async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None) -> None:
-    """Record that the deadline or the retry of a count is due, or else set the alarm for what comes next."""
+    """Record that the deadline, a pass or the retry of a count is due, or else set the alarm for what comes next."""
     history = journal.history
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
+    pass_at = find_next_pass(history)
+    next_at = retry_at or pass_at  # After a failure, the pass waits for a count that succeeds.
 
-    if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
+    if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):
         if await journal.set_alarm(deadline):
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
-    elif retry_at is None:
+    elif next_at is None:
         await journal.clear_alarm()
-    elif await journal.set_alarm(retry_at):
-        if history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
+    elif await journal.set_alarm(next_at):
+        if retry_at is None:
+            author = history.debate.list_unheard_comments()[-1].person
+            await journal.write(Submitted(submission=PassRequested(person=author)))
+        elif history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
             await journal.set_alarm(retry_at, _OUTAGE_POLL_S)
         else:
             await journal.write(Submitted(submission=CountRetried()))

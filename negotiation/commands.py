@@ -74,7 +74,7 @@ class CastVote(RoomCommand):
         ideas: A new option, by issue name.
         proposal: The answer to the mediator's proposal with the ID `proposal_id`, or else to the one that stands.
         version: That of the ballot which they saw. It is refused if the options have been edited since.
-        why: The reason. It is for their twin alone, unless `post_why` makes it a comment too.
+        why: The reason. It is for their twin alone, unless `post_why` makes it a comment, which the twin learns from.
     """
 
     person: str
@@ -111,7 +111,9 @@ class CastVote(RoomCommand):
 
         why = (self.why or "").strip()
         comment = write_comment(history, self.person, why) if self.post_why and why else None
-        return RoomInput(vote.replace(version=history.get_submissions().version), paper, why, comment)
+        return RoomInput(
+            vote.replace(version=history.get_submissions().version), paper, "" if comment else why, comment
+        )
 
 
 @dataclass(frozen=True)

@@ -123,6 +123,7 @@ class Debate:
         self.is_pass_wanted = True
         self.has_unheard = False
         self._adopted: list[Contribution[Option]] = []
+        self._retired: list[int] = []  # the versions at which the mediator gave up its earlier proposals
         self._vetoers: set[str] = set()
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
@@ -163,6 +164,16 @@ class Debate:
             if (posted.hidden_at is None or (with_withdrawn and posted.withdrawal)) and not is_replaced:
                 standing[message.id] = message
         return list(standing.values())
+
+    def list_comments_since(self, version: int) -> list[Contribution[Message]]:
+        """Return the comments that came after a stream version, and still stand."""
+        comments = [posted for posted in self.messages if posted.content.kind == "comment"]
+        return [comment for comment in comments if comment.version > version and comment.hidden_at is None]
+
+    def list_unheard_comments(self) -> list[Contribution[Message]]:
+        """Return the comments that came after the latest pass began, and still stand."""
+        starts = [pass_.version for pass_ in self.passes if not pass_.start.is_rewrite]
+        return self.list_comments_since(max(starts, default=0))
 
     def list_hidden_ids(self) -> list[str]:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
@@ -281,7 +292,16 @@ class Debate:
         for text in self.texts:
             if text.content.is_proposal and text.content.option and text.stands_in(input_version, end):
                 options[text.version] = text.content.option
-        return options[max(options)] if options else None
+
+        retired_at = max((version for version in self._retired if version <= end), default=0)
+        latest = max(options, default=0)
+        return options[latest] if latest > retired_at else None
+
+    @property
+    def has_comments_on_text(self) -> bool:
+        """Whether a comment has come since the last debate that ended in a checked text, and may outdate it."""
+        debates = [pass_ for pass_ in self.passes if pass_.end and pass_.end.text and not pass_.start.is_rewrite]
+        return bool(debates and self.list_comments_since(debates[-1].version))
 
     def record(self, stored: StoredEvent) -> None:
         """Update the passes, messages, notes and drafts with the next event of the room's stream."""
@@ -313,7 +333,9 @@ class Debate:
             case BallotCast(ballot=ballot) if ballot.quotes or self.quotes:
                 ids = [quote.id for quote in ballot.quotes]
                 self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
-            case TextDrafted(text=text, has_rival=has_rival):
+            case TextDrafted(text=text, has_rival=has_rival, is_correction=is_correction):
+                if is_correction:
+                    self._retired.append(version)
                 self.passes[-1].drafts.append(text)
                 self.passes[-1].checks = {}
                 self.passes[-1].has_rival = has_rival

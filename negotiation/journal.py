@@ -10,6 +10,7 @@ from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from negotiation.comments import build_copy_events
 from negotiation.context.supersession import list_effects
 from negotiation.lifecycle import admit_submission, admit_with_reopening
 from negotiation.options.opinions import Opinions
@@ -258,8 +259,9 @@ def build_submission_events(
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
 
     for step in admitted:
-        key = name if step is submission else f"{name}:reopen"
-        events.append(build_submission_event(step, key, history, clock))
+        key = name if step is submission else f"{name}:{step.kind}"
+        submitted = build_submission_event(step, key, history, clock)
+        events += [*build_copy_events(history, step, submitted.occurred_at), submitted]
     return events
 
 

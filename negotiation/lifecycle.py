@@ -7,6 +7,7 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 from collections.abc import Collection
 from datetime import datetime
 
+from negotiation.comments import find_next_pass
 from negotiation.deadline import find_deadline, has_noted_deadline
 from negotiation.options.opinions import Opinions, has_passed
 from negotiation.outcomes.responses import find_leader
@@ -50,7 +51,7 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
     if has_noted_deadline(history):
         return "deadline"
 
-    if result.waiting_for:
+    if result.waiting_for or find_next_pass(history):
         return None
     if not history.get_config().wait_for_people:
         return "twins"
@@ -159,9 +160,13 @@ def _check_acceptable(history: RoomHistory, option: str) -> None:
 def _admit_while_open(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
     """Return what an open room appends: anything but a reopening.
 
+    A comment costs its author's ballot, so the room counts what their twin learns from it before it closes by itself.
+
     Raises:
         RequestError: Voting has ended, or an agreement is not to what leads (409).
     """
+    if submission.kind == "comment" and not _has_voting_ended(history, now):
+        return [ProfileChanged(person=submission.person), submission]
     if not isinstance(submission, Vote | Agreed | Reopened):
         return [submission]
     if _has_voting_ended(history, now):

@@ -130,8 +130,10 @@ class Room:
 
         await self._stop_if_withdrawn()
         request = brief_mediator(self._history, count, debate, review, may_propose=self._may_propose(count))
-        has_rival = bool(count.leader and count.leader.wording)
-        await self._journal.write(TextDrafted(text=await self._mediator(request), has_rival=has_rival))
+        text = await self._mediator(request)
+        is_correction = text.is_proposal and self._history.debate.has_comments_on_text
+        has_rival = bool(count.leader and count.leader.wording) and not is_correction
+        await self._journal.write(TextDrafted(text=text, has_rival=has_rival, is_correction=is_correction))
 
     async def _break_deadlock(self, twins: Panel, debate: Sequence[Message]) -> None:
         """Let the twins propose what their people like, if the listed options are deadlocked.
@@ -199,7 +201,9 @@ class Room:
             return count.leader is None and len(self._list_passes_of_round()) == 1
         if count.leader is None or count.is_disputed:
             return True
-        return bool(asked.open_issues) and not count.leader.wording
+        if count.leader.wording:  # A comment may have made it wrong.
+            return self._history.debate.has_comments_on_text
+        return bool(asked.open_issues)
 
     # A round
 

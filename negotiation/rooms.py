@@ -176,9 +176,8 @@ class Rooms:
             return SubmissionReceipt(submission)
 
         learned = await self._learn(history, given)
-        await self._append([*posted, *events, *learned])
-        if submission.kind != "comment":  # That waits for the next pass.
-            await self._start(room)
+        await self._append([*events, *posted, *learned])  # So a vote overrules no limit that its own reason states.
+        await self._start(room)
         return _write_receipt(events[-1], submission)
 
     async def _seat(self, room: str, command: TakeSeat) -> SubmissionReceipt:

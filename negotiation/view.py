@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from negotiation.comments import find_next_pass
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.personal import describe_for_person
@@ -94,6 +95,7 @@ class RoomProgress(_Shown):
     is_reading: bool = Field(
         default=False, description="A twin was still reading at the last count. No room waits for a long history."
     )
+    next_pass_at: datetime | None = Field(default=None, description="When the twins will debate the new comments.")
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
@@ -305,6 +307,7 @@ class RoomView:
                 turnout=get_turnout(history),
                 waiting_for=history.waiting_for,
                 is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
+                next_pass_at=find_next_pass(history),
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),

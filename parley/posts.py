@@ -58,8 +58,7 @@ def build_message_events(
         return [posted]
 
     words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=tuple(pasted))
-    key = _make_post_key(str(posted.id))
-    return [posted, NewEvent(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
+    return [posted, copy_to_twin(message.by, str(posted.id), words, at)]
 
 
 def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
@@ -71,9 +70,7 @@ def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> l
     withdrawn = NewEvent(stream=message.stream, key=key, occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
-
-    forgotten = Forgotten(ids=(derive_post_id(person, id),))  # and with the copy, all that was learned from it
-    return [withdrawn, NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
+    return [withdrawn, forget_copy(person, id, at)]
 
 
 def build_hiding_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
@@ -84,9 +81,24 @@ def build_hiding_events(message: NewEvent[MessagePosted], at: datetime) -> list[
     withdrawn = NewEvent(stream=message.stream, key=make_withdrawal_key(id), occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
+    return [withdrawn, hide_copy(person, id, at)]
 
-    hidden = PostHidden(post=derive_post_id(person, id))
-    return [withdrawn, NewEvent(stream=twin_address(person), key=f"hidden:{id}", occurred_at=at, event=hidden)]
+
+def copy_to_twin(person: str, message: str, words: WordsPosted, at: datetime) -> NewEvent:
+    """Build the event from which a twin learns its person's post or comment with the ID `message`."""
+    return NewEvent(stream=twin_address(person), key=_make_post_key(message), occurred_at=at, event=words)
+
+
+def forget_copy(person: str, message: str, at: datetime) -> NewEvent:
+    """Build the event by which a twin forgets a withdrawn message, and all that it learned from it."""
+    event = Forgotten(ids=(derive_post_id(person, message),))
+    return NewEvent(stream=twin_address(person), key=make_withdrawal_key(message), occurred_at=at, event=event)
+
+
+def hide_copy(person: str, message: str, at: datetime) -> NewEvent:
+    """Build the event by which a twin stops speaking from a hidden message. What it learned still counts."""
+    event = PostHidden(post=derive_post_id(person, message))
+    return NewEvent(stream=twin_address(person), key=f"hidden:{message}", occurred_at=at, event=event)
 
 
 def make_withdrawal_key(message: str) -> str:
@@ -110,5 +122,5 @@ def derive_post_id(person: str, message: str) -> str:
 
 
 def _make_post_key(message: str) -> str:
-    """Return the journal key of a twin's copy of the message with this journal ID."""
+    """Return the journal key of a twin's copy of the message with this ID."""
     return f"post:{message}"

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.sources import CONVERSATION
+from parley.profile.sources import POSTED
 from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
@@ -111,7 +111,7 @@ def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
     """Whether the entry was extracted from this passage or message."""
     if entry.span is not None:
         return spans_overlap(entry.span, evidence.span)
-    if entry.source_file == evidence.source_file == CONVERSATION:
+    if entry.source_file == evidence.source_file and entry.source_file in POSTED:
         return evidence.whose == "own" and evidence.valid_from == entry.stated_at
     return evidence.source == "chat" and evidence.valid_from == entry.stated_at
 

@@ -30,7 +30,7 @@ from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.scope import Fits
-from parley.profile.sources import CONVERSATION, TOLD
+from parley.profile.sources import TOLD
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.wording import word_statement
@@ -237,10 +237,6 @@ class DisclosurePolicy:
     def _standing(self) -> list[ProfileEntry]:
         """The entries that still hold here, of any audience."""
         return list_standing(self.profile)
-
-    def is_posted(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry was drawn from a post to this project."""
-        return entry.source_file == CONVERSATION and self._fold.state.projects.get(entry.id) == self.project
 
     @cached_property
     def withheld(self) -> frozenset[str]:

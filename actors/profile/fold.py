@@ -54,6 +54,7 @@ from parley.profile.calendars import Booking, CalendarSpan, KnownBusy, Occurrenc
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
+from parley.profile.sources import COMMENT
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
 from parley.records import Span
@@ -347,7 +348,7 @@ class ProfileFold:
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
-        hidden = {entry.id for entry in self.profile.entries if entry.private}
+        hidden = {entry.id for entry in self.profile.entries if entry.private or entry.source_file == COMMENT}
         hidden.update(entry_id for entry_id, post in self.state.posts.items() if post in self.state.hidden_posts)
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects

@@ -1,15 +1,19 @@
 """Load what a post answers, so that "I agree" means something. A twin keeps no copy of other people's words."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from actors.dependencies import TwinDependencies
 from parley.errors import RequestError
 from parley.events.project import MessagePosted
+from parley.events.room import PositionWritten, ResultReached, RoomOpened, Submitted, TwinReplied
 from parley.events.twin import WordsPosted
-from parley.identity import parse_owner
+from parley.identity import parse_owner, room_address
 from parley.journal import StoredEvent
 from parley.posts import PLANNER, make_withdrawal_key
 from parley.profile.extraction import SourceText
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.submissions import GuestsAdmitted
 from parley.text.quotation import name_or_default
 
 _POST_CONTEXT_CHARS = 300
@@ -34,22 +38,40 @@ class PostContext:
 
     async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
-        source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
-        source = source.replace(project=post.event.project, is_post=True)
+        words = post.event
+        if words.room:
+            room = await self._journal.read_room(room_address(words.room))
+            heading, messages = _read_room(room, words)
+            lines = [await self._name_line(message) for message in messages]
+        else:
+            heading = []
+            for id in words.context:
+                if id not in self._lines:
+                    self._lines[id] = await self._load_line(id)
+            lines = [self._lines[id] for id in words.context]
 
-        for id in post.event.context:
-            if id not in self._lines:
-                self._lines[id] = await self._load_line(id)
-        lines = [self._lines[id] for id in post.event.context]
+        question = ""
         answered = lines[-1] if lines else None
         if answered is None:
-            return source
-
-        if answered.speaker != parse_owner(post.stream):
-            source = source.replace(question=answered.text[-_QUESTION_CHARS:])
+            lines = []
+        elif answered.speaker != parse_owner(post.stream):
+            question = answered.text[-_QUESTION_CHARS:]
             lines.pop()
-        context = (f"{line.name}: {' '.join(line.text[-_POST_CONTEXT_CHARS:].split())}" for line in lines if line)
-        return source.replace(context="\n".join(context))
+        earlier = [f"{line.name}: {' '.join(line.text[-_POST_CONTEXT_CHARS:].split())}" for line in lines if line]
+
+        return SourceText(
+            text=words.text,
+            kind="a comment on a group's decision" if words.comment else "a post to a whole project",
+            project=words.project,
+            is_post=True,
+            written_at=post.occurred_at,
+            question=question,
+            context="\n".join([*heading, *earlier]),
+        )
+
+    async def _name_line(self, message: Message) -> _Line:
+        """Return a room's message with the name of its person."""
+        return _Line(message.person, await self._load_name(message.person), message.text)
 
     async def _load_line(self, id: str) -> _Line | None:
         """Load a project's message with its author's name, or return None if it was withdrawn or erased."""
@@ -68,3 +90,39 @@ class PostContext:
             return name_or_default((await self._people.get_person(uid)).name, uid)
         except RequestError:  # erased meanwhile
             return "Somebody"
+
+
+def _read_room(events: Sequence[StoredEvent], comment: WordsPosted) -> tuple[list[str], list[Message]]:
+    """Return what a comment's author had before them: lines on the room's question and result, and messages.
+
+    A withdrawal may hide more than it names. So after one, only the question is left of what they saw.
+    """
+    asked: list[str] = []
+    result: list[str] = []
+    messages: dict[str, Message] = {}
+    for stored in events:
+        is_later = comment.comment in messages
+        match stored.event:
+            case RoomOpened(config=config):
+                asked = [f"The group was asked: {config.proposal.question[:_QUESTION_CHARS]}"]
+            case ResultReached() as reached if not is_later:
+                result = _describe_result(reached)
+            case Submitted(submission=Withdrawal() | GuestsAdmitted()):
+                if is_later:
+                    return asked, []
+                result = []
+            case Submitted(submission=Message() as message) | TwinReplied(message=Message() as message):
+                messages[message.id] = message
+            case PositionWritten(opening=opening) if opening.position:
+                messages[opening.position.id] = opening.position
+    return [*asked, *result], [messages[id] for id in comment.context if id in messages]
+
+
+def _describe_result(reached: ResultReached) -> list[str]:
+    """Return a line on what a room has decided or proposes, if it shows a winner. An open secret poll shows none."""
+    winner = reached.result.winner
+    if winner is None or reached.summary is None:
+        return []
+    shown = winner.wording or reached.summary.winner
+    stage = "It has decided" if reached.closed_by else "The proposal is"
+    return [f"{stage}: {shown[:_QUESTION_CHARS]}"] if shown else []

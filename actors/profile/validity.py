@@ -13,7 +13,7 @@ from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.facts import Knowledge, PersonalFact
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
-from parley.profile.sources import CONVERSATION
+from parley.profile.sources import POSTED
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 
@@ -134,7 +134,7 @@ def can_be_exception(exception: Statement, rule: Statement) -> bool:
     """
     if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
         return False
-    is_wide_post = exception.source_file == CONVERSATION and not exception.scope.project
+    is_wide_post = exception.source_file in POSTED and not exception.scope.project
     if exception.softens(rule) or (is_wide_post and _is_protected(rule, exception)):
         return False
 
@@ -281,7 +281,7 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
     """
     is_approved = (later.status == "confirmed" or earlier.unused) and later.key == earlier.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
-    outweighs_post = earlier.is_vital and later.source_file == CONVERSATION  # Others write a post's context.
+    outweighs_post = earlier.is_vital and later.source_file in POSTED  # Others write a post's context.
     return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or outweighs_post)
 
 

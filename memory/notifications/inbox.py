@@ -21,6 +21,7 @@ NotificationKind = Literal[
     "reopen_request",
     "removed",
     "discarded",
+    "message",
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
@@ -57,6 +58,19 @@ class InboxStore(PostgresStore):
         """Count a person's unread notifications, up to 100."""
         return await self._postgres.fetch_value("count_unread", person=person)
 
-    async def mark_read(self, person: str, up_to: int | None = None, room: str | None = None) -> None:
-        """Mark notifications as read: all of them, or only those up to an ID or about one room."""
-        await self._postgres.execute("mark_read", person=person, up_to=up_to, stream=room and room_address(room))
+    async def select_unread_rooms(self, person: str, streams: list[str]) -> set[str]:
+        """Return those of these room addresses at which a person has unread comments."""
+        rows = await self._postgres.fetch_all("rooms_with_unread_messages", person=person, streams=streams)
+        return {stream for (stream,) in rows}
+
+    async def mark_read(
+        self,
+        person: str,
+        up_to: int | None = None,
+        room: str | None = None,
+        project: str | None = None,
+        kind: NotificationKind | None = None,
+    ) -> None:
+        """Mark notifications as read: all, or only those up to an ID, about a room or a project itself, of a kind."""
+        stream = room and room_address(room)
+        await self._postgres.execute("mark_read", person=person, up_to=up_to, stream=stream, project=project, kind=kind)

@@ -68,7 +68,13 @@ WHERE id = ANY(ARRAY(
     SELECT id FROM notification WHERE person = %(person)s AND NOT read AND %(stream)s::text IS NULL
     UNION ALL
     SELECT id FROM notification WHERE person = %(person)s AND stream = %(stream)s
-)) AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s);
+)) AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s)
+  AND (%(project)s::text IS NULL OR project = %(project)s AND stream IS NULL)
+  AND (%(kind)s::text IS NULL OR kind = %(kind)s);
+
+-- name: rooms_with_unread_messages
+SELECT address FROM unnest(%(streams)s::text[]) AS address
+WHERE (SELECT NOT read FROM notification WHERE stream = address AND person = %(person)s AND kind = 'message');
 
 -- ───────────────────────────────────────────────────────────────── the outbox ──
 
@@ -88,7 +94,7 @@ UPDATE notification
 SET obsolete = CASE WHEN kind = 'reopen_request' THEN version IS DISTINCT FROM %(closing)s::bigint
     ELSE (person, topic) NOT IN (
         SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided'))) END
-WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict');
+WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message');
 
 -- A new result is a change, unless the e-mail about the first one has yet to be tried.
 -- name: put_notifications

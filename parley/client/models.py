@@ -588,6 +588,7 @@ class EmailSettingsOut(Model):
             "reopen_request",
             "removed",
             "discarded",
+            "message",
         ]
     ]
     """What is sent by e-mail. The inbox gets everything."""
@@ -1266,6 +1267,7 @@ class NotificationOut(Model):
         "reopen_request",
         "removed",
         "discarded",
+        "message",
     ]
     project: str
     room_id: str | None
@@ -2223,6 +2225,8 @@ class RoomProgress(Model):
     """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
     is_reading: bool = False
     """A twin was still reading at the last count. No room waits for a long history."""
+    next_pass_at: datetime | None = None
+    """When the twins will debate the new comments."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
@@ -2300,6 +2304,8 @@ class RoomSummary(Model):
     winner: str | None
     decision: str
     """The result of its last closing, in the record's words. Empty before the first."""
+    has_unread: bool
+    """It has comments that you have not marked as read in your notifications."""
 
 
 class RoundSummary(Model):

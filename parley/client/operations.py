@@ -206,6 +206,7 @@ class Operations:
                 "reopen_request",
                 "removed",
                 "discarded",
+                "message",
             ]
         ]
         | None = NOT_GIVEN,
@@ -245,7 +246,28 @@ class Operations:
 
     @operation("POST", "/people/{uid}/notifications/read")
     def mark_notifications_read(
-        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
+        self,
+        uid: str,
+        *,
+        up_to: int | None = NOT_GIVEN,
+        room_id: str | None = NOT_GIVEN,
+        project: str | None = NOT_GIVEN,
+        kind: Literal[
+            "invited",
+            "promoted",
+            "seat",
+            "question",
+            "deadline",
+            "decided",
+            "changed",
+            "reopened",
+            "conflict",
+            "reopen_request",
+            "removed",
+            "discarded",
+            "message",
+        ]
+        | None = NOT_GIVEN,
     ) -> None:
         """Mark notifications as read."""
 
@@ -573,7 +595,7 @@ class Operations:
     ) -> models.ChoiceOut:
         """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
 
-    @operation("GET", "/rooms", query=["project", "person", "limit", "offset"])
+    @operation("GET", "/rooms", query=["project", "person", "limit", "offset", "reader"])
     def list_rooms(
         self,
         *,
@@ -581,8 +603,12 @@ class Operations:
         person: str | None = NOT_GIVEN,
         limit: int = NOT_GIVEN,
         offset: int = NOT_GIVEN,
+        reader: str | None = NOT_GIVEN,
     ) -> list[models.RoomSummary]:
-        """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
+        """List the rooms of a `project`, or those in which a `person` has a seat, newest first.
+
+        Without sign-in, `reader` says whose unread comments to mark in a project's rooms.
+        """
 
     @operation("POST", "/rooms", headers=["idempotency_key"])
     def open_room(
@@ -736,9 +762,10 @@ class Operations:
         person: str | None = NOT_GIVEN,
         replies_to: str | None = NOT_GIVEN,
     ) -> models.PublicMessage:
-        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
+        """Say something to a room in which you have a seat. Your twin learns from it.
 
-        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
+        An open room debates again after 30 seconds, if a pass is left. In a closed one, your twin tells you of
+        a conflict. Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
         """
 
     @operation("DELETE", "/rooms/{id}/messages/{message}", query=["keep_back"])
@@ -746,8 +773,8 @@ class Operations:
         """Take back what you or your twin wrote, also after you have left or the room has ended.
 
         What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
-        stay. With `keep_back`, the entries that it used become private in all your projects: see
-        `list_message_entries`.
+        stay. Your twin forgets what it learned from a comment, including any hard limit. With `keep_back`, the
+        entries that it used become private in all your projects: see `list_message_entries`.
         """
 
     @operation("GET", "/rooms/{id}/messages/{message}/entries")

@@ -97,11 +97,17 @@ class TwinAbsent(Event):
 
 
 class TextDrafted(Event):
-    """The mediator's text before its check. Never published. With `has_rival`, an earlier proposal was leading."""
+    """The mediator's text before its check. Never published.
+
+    Attributes:
+        has_rival: An earlier proposal was leading, and stays unless this one wins.
+        is_correction: It is proposed in answer to comments. Earlier proposals lapse, even if this one fails.
+    """
 
     kind: Literal["draft"] = "draft"
     text: DraftRecord
     has_rival: bool = False
+    is_correction: bool = False
 
 
 class PassEnded(Event):

@@ -46,23 +46,27 @@ class PreferenceStated(ProjectScoped):
 
 
 class WordsPosted(ProjectScoped):
-    """The person wrote to a project's conversation. The twin extracts from it.
+    """The person wrote to a project's conversation, or commented in one of its rooms. The twin extracts from it.
 
     Attributes:
-        context: The project's messages that lead up to it. The last is the one that it answers.
+        room: The ID of a comment's room. An import leaves it out.
+        comment: The ID of its message there.
+        context: The IDs of the messages that lead up to it. The last is the one that it answers.
         pasted: The parts of `text` that other people wrote.
         needs_extraction: False if it comes from the export of a server that has already read it.
     """
 
     kind: Literal["words_posted"] = "words_posted"
     text: str
-    context: tuple[EventId, ...] = ()
+    room: str | None = None
+    comment: str | None = None
+    context: tuple[str, ...] = ()
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = True
 
 
 class PostHidden(Event):
-    """A project's owner hid a `post`. The twin no longer quotes it, and keeps its entries back. They still count."""
+    """An owner or organiser hid a `post`. The twin no longer quotes it, and keeps its entries back. They count."""
 
     kind: Literal["post_hidden"] = "post_hidden"
     post: EventId

@@ -14,7 +14,7 @@ from parley.profile.decisions import Manner, OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
-from parley.profile.sources import CONVERSATION
+from parley.profile.sources import POSTED
 from parley.profile.unread import Unread, UnreadSentence, UnreadSource
 from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
@@ -137,8 +137,8 @@ class Statement(Value):
 
     @property
     def is_from_post(self) -> bool:
-        """Whether a post to a project states it, or the entry that it edits."""
-        return self.edited_from.file is None if self.edited_from else self.source_file == CONVERSATION
+        """Whether a post to a project or one of its rooms states it, or the entry that it edits."""
+        return self.edited_from.file is None if self.edited_from else self.source_file in POSTED
 
     @property
     def is_vital(self) -> bool:

@@ -10,6 +10,11 @@ TOLD = "told"
 CONVERSATION = "the project's conversation"
 """What the citation of a message shows instead of a file's name."""
 
+COMMENT = "a comment in a room"
+"""The same for a message that only a room's people may read."""
+
+POSTED = (CONVERSATION, COMMENT)
+
 
 def identify_connection(connection: str) -> str:
     """Return the source ID of a connection, given as `kind/name`. It is a hash, because it outlasts an erasure."""

@@ -117,7 +117,7 @@ class NoteCorrected(Value):
 
 
 class PassRequested(Value):
-    """A participant asks the twins to debate again. `person` is None for the organiser, who has no limit."""
+    """A participant or their comment asks for another debate. `person` is None for the organiser, who has no limit."""
 
     kind: Literal["pass"] = "pass"
     person: str | None = None

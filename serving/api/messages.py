@@ -330,8 +330,9 @@ def _find_pasted(text: str, person: Person, at: datetime) -> tuple[ByteRange, ..
 async def post_room_message(
     services: Services, access: Access, id: Uid, body: MessageIn, idempotency_key: str | None = None
 ) -> PublicMessage:
-    """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
+    """Say something to a room in which you have a seat. Your twin learns from it.
 
+    An open room debates again after 30 seconds, if a pass is left. In a closed one, your twin tells you of a conflict.
     Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
     """
     person = body.person or access.caller.person
@@ -359,6 +360,7 @@ async def withdraw_room_message(
     """Take back what you or your twin wrote, also after you have left or the room has ended.
 
     What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
+    Your twin forgets what it learned from a comment, including any hard limit.
     With `keep_back`, the entries that it used become private in all your projects: see `list_message_entries`.
     """
     own = await _view_own_part(id, services, access)

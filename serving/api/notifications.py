@@ -69,6 +69,8 @@ class MarkReadIn(Schema):
 
     up_to: int | None = Field(None, ge=0, le=MAX_ID, description="Only those up to and including this ID.")
     room_id: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this room.")
+    project: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this project, not its rooms.")
+    kind: NotificationKind | None = Field(None, description="Only those of this kind.")
 
 
 class EmailSettingsIn(Schema):
@@ -153,7 +155,7 @@ async def _name_conflict(
 async def mark_notifications_read(services: Services, access: Access, uid: Uid, body: MarkReadIn) -> None:
     """Mark notifications as read."""
     await services.adapters.registry.get_person(uid)
-    await InboxStore(services.adapters.postgres).mark_read(uid, body.up_to, body.room_id)
+    await InboxStore(services.adapters.postgres).mark_read(uid, body.up_to, body.room_id, body.project, body.kind)
 
 
 async def load_email_settings(services: Services, uid: str) -> EmailSettingsOut:

@@ -14,6 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from memory.accounts.links import put_room_to_links
 from memory.journal.project_context import MessageStore
 from memory.journal.receipts import RoomTask
+from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.parsing.given import MAX_ISSUES
@@ -199,6 +200,7 @@ class RoomSummary(Schema):
     best_guess: bool
     winner: str | None
     decision: str = Field(description="The result of its last closing, in the record's words. Empty before the first.")
+    has_unread: bool = Field(description="It has comments that you have not marked as read in your notifications.")
 
 
 @route("POST /rooms", status=202, errors=[400, 404], core=True)
@@ -549,7 +551,9 @@ async def get_record_markdown(services: Services, access: Access, id: Uid) -> st
 
 
 @route("GET /rooms", errors=[404])
-@operation(SIGNED_IN & if_present(in_project, "project") & if_present(is_self, "person"))
+@operation(
+    SIGNED_IN & if_present(in_project, "project") & if_present(is_self, "person") & if_present(is_self, "reader")
+)
 async def list_rooms(
     services: Services,
     access: Access,
@@ -557,8 +561,12 @@ async def list_rooms(
     person: Uid | None = None,
     limit: PageSize = 50,
     offset: Offset = 0,
+    reader: Uid | None = None,
 ) -> list[RoomSummary]:
-    """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
+    """List the rooms of a `project`, or those in which a `person` has a seat, newest first.
+
+    Without sign-in, `reader` says whose unread comments to mark in a project's rooms.
+    """
     registry = services.adapters.registry
     journal = services.adapters.journal
     if project and not person:
@@ -569,10 +577,15 @@ async def list_rooms(
         rooms = await query_rooms(journal, "rooms_of_person", person=person, limit=limit, offset=offset)
     else:
         raise RequestError("It is unclear whose rooms you want.", 422, "Give either `project` or `person`.")
-    return [_present_room(room) for room in rooms]
+
+    unread: set[str] = set()
+    if reader := reader or person or access.caller.person:
+        inbox = InboxStore(services.adapters.postgres)
+        unread = await inbox.select_unread_rooms(reader, [room.stream for room in rooms])
+    return [_present_room(room, has_unread=room.stream in unread) for room in rooms]
 
 
-def _present_room(room: ListedRoom) -> RoomSummary:
+def _present_room(room: ListedRoom, *, has_unread: bool) -> RoomSummary:
     """Convert a room to the summary that lists show."""
     return RoomSummary(
         room_id=room.asked.room,
@@ -587,4 +600,5 @@ def _present_room(room: ListedRoom) -> RoomSummary:
         best_guess=room.summary.is_best_guess,
         winner=room.summary.winner,
         decision=room.summary.decision,
+        has_unread=has_unread,
     )

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 import typer
 
 from parley.system.processes import reduce_garbage_collection
-from serving.cli import experiments, imports, neo4j, server, twins
+from serving.cli import experiments, imports, messages, neo4j, server, twins
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",
@@ -21,7 +21,7 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
-for commands in (twins, imports, server, experiments):
+for commands in (twins, messages, imports, server, experiments):
     app.add_typer(commands.app)
 app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)
 

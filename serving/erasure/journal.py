@@ -63,7 +63,7 @@ _KEPT_OF_PERSON = (
     "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; and what others "
     "wrote about them. In a small room, others can tell whose that was."
 )
-_KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
+_KEPT_BY_TWINS = "Each participant's own votes, comments and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _KEPT_AS_HASH = (
     "A hash of each sentence and entry, so that it is left out if you import its file again, "
@@ -205,6 +205,8 @@ class JournalErasure:
         rewrite = self._rewrite
         is_gone = self._pending.gone
         erased = set(self._forgotten_ids).union(*rewrite.touched.values())
+        redacted_posts = select_events(rewrite.replaced.values(), WordsPosted)
+        erased.update(post.comment for post in redacted_posts if post.comment)  # A room takes out whole messages.
         projects = [*self._projects, *self._list_touched("project/")]
         await erase_notes(rewrite, projects, self._notes)
 
@@ -390,7 +392,7 @@ class JournalErasure:
     async def _erase_memory(self, id: str) -> None:
         """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text.
 
-        The ID of a project's message stands for the twin's copy, which is no longer listed once it is withdrawn.
+        The ID of a post or a comment stands for the twin's copy, which is no longer listed once it is withdrawn.
         """
         for origin in await self._load_own_events([id, derive_post_id(self._person, id)]):
             event = origin.event

@@ -59,6 +59,7 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
         "question": state.question,
         "status": "counting" if state.progress.text else state.status,
         "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
+        "debates_comments_at": state.progress.next_pass_at and state.progress.next_pass_at.isoformat(),
         "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
         "for_you": state.you.for_you,
         "record": [{"title": section.title, "lines": list(section.lines)} for section in state.record.sections],

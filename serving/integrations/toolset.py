@@ -62,6 +62,9 @@ async def _read_room(services: Services, access: Access, id: Uid, person: Person
     """Wait briefly for a room's count and report it, with the person's ballot if they can still vote."""
     state = await rooms.get_room(services, access, id, person=person, wait_s=_WAIT_S)
     voter = person or access.caller.person
+    if voter:  # The report has the conversation.
+        comments = notifications.MarkReadIn(room_id=id, kind="message")
+        await notifications.mark_notifications_read(services, access, voter, comments)
     if voter and voter in state.people.participants and (state.status == "open" or state.you.may_reopen):
         return reports.report_room(state, await participants.get_ballot(services, access, id, voter))
     return reports.report_room(state)
@@ -236,7 +239,7 @@ TOOLS = {
     "post_room_message": AgentTool(
         messages.post_room_message,
         "adds",
-        "Post your person's own comment in a room. Everybody there sees it, with their name. It is not a vote.",
+        "Post your person's own comment in a room. All there see it, named. Their twin learns it. It is no vote.",
         ["room_id", "text", "person"],
         reports.report_message,
     ),

@@ -32,9 +32,11 @@ _PROJECT_WORDS = {
     "invited": ("Invited", "You are invited to this project. Your twin takes part only if you join."),
     "promoted": ("You are now a member", _PROMOTED),
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
+    "message": ("New messages", "Somebody has written in this project's conversation."),
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _FIXED_WORDS = {
+    "message": ("New comments", "Somebody has commented on this decision."),
     "seat": ("Seat requested", "Somebody wants to take part. They wait for your approval."),
     "conflict": (
         "Please check",
@@ -81,7 +83,7 @@ async def describe_notification(
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
-        link = f"#/projects/{notification.project}" if notification.kind == "promoted" else "#/projects"
+        link = f"#/projects/{notification.project}" if notification.kind in ("promoted", "message") else "#/projects"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
 
     if room is None:

@@ -264,7 +264,7 @@ class ExportImporter:
             case Forgotten():
                 return event.replace(projects=())
             case WordsPosted():
-                return event.replace(project=None, context=(), needs_extraction=is_waiting)
+                return event.replace(project=None, room=None, context=(), needs_extraction=is_waiting)
             case LimitsConfirmed():
                 return event.replace(sources=[self._sources.get(source, source) for source in event.sources])
             case Corrected():

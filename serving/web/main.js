@@ -89,7 +89,8 @@ async function renderView(signal) {
   const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   watchMode(me, name, signal);
-  fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
+  const open = id ? { rooms: { room_id: id }, projects: { project: id } }[name] : undefined;
+  fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, open, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
   return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];

@@ -331,12 +331,13 @@ class RoomMachine(RuleBasedStateMachine):
         """
         id = str(derive_id("comment", self.system.history.version))
         uid = _pick(self.group.seated, who)
-        assert self._submit(Message(id=id, person=uid, text=f"Curry is fine for me, at any time. {id[::-1]}"))
+        hobby = "zqx" + id[:8].translate(str.maketrans("0123456789", "ghijklmnop"))  # It bears on no option.
+        assert self._submit(Message(id=id, person=uid, text=f"I like {hobby}."))
         self._submit(PassRequested(person=uid))
         self._settle()
         if withdraws:
             assert self._submit(Withdrawal(person=uid, message=id))
-            assert id[::-1] not in self._run(self.system.read(uid)).model_dump_json(), "withdrawn words are shown"
+            assert hobby not in self._run(self.system.read(uid)).model_dump_json(), "withdrawn words are shown"
             self._settle()
 
     @_in_state("open")

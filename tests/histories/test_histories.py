@@ -110,3 +110,11 @@ def test_an_agreement_that_passes_to_another_result_is_found() -> None:
         room.agree(slice(1))
         with DEFECTS["agreement-moves-on"](), pytest.raises(AssertionError, match="counts as having answered"):
             room.add_limit(who=1, which=2, confidential=False)
+
+
+def test_a_harmless_comment_leaves_a_result_firm() -> None:
+    with open_room() as room:
+        room.comment(who=1, withdraws=False)
+        room.vote_at_once(ballots=[("no", "if_need_be", "yes")], skipped=0)
+        room.close()
+        assert room.system.history.current.result.is_firm

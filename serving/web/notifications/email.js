@@ -11,6 +11,7 @@ const KINDS = [
   ["seat", "Somebody asks me for a seat"],
   ["question", "There is a question for me"],
   ["proposed", "The twins propose something, or I am asked again"],
+  ["message", "There are comments or messages that I have not read"],
   ["deadline", "A deadline is near"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision changes, with a calendar update"],

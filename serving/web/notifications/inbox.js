@@ -19,15 +19,19 @@ const REQUESTS = ["proposed", "invited", "rating"];
 const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
 
 /**
- * The unread count, kept current until `signal` aborts. Notifications about the open `room` count as read.
- * @param {Session} me @param {string} room @param {AbortSignal} signal
+ * The unread count, kept current until `signal` aborts. Notifications about the `open` room or project count as read.
+ * @param {Session} me @param {Api.MarkReadIn | undefined} open @param {AbortSignal} signal
  */
-export function renderBadge(me, room, signal) {
+export function renderBadge(me, open, signal) {
   const badge = h("span.tag.chosen.unread", { hidden: true });
   const count = async () => (await get("/people/{uid}/notifications", { uid: me.uid, limit: 0 })).unread;
   const refresh = async () => {
     let unread = await count();
-    if (unread && room && !signal.aborted) unread = await markRead(me, { room_id: room }).then(count);
+    if (unread && open && !signal.aborted) {
+      const left = await markRead(me, open).then(count);
+      if (left !== unread) dispatchEvent(new Event("news-read"));
+      unread = left;
+    }
     fill(badge, unread > 99 ? "99+" : unread, h("span.visually-hidden", " unread")).hidden = !unread;
   };
   refresh();

@@ -33,8 +33,12 @@ export async function projectView({ me, id, signal }) {
       throw new Problem({ detail: "You are not a member of this project." });
     redraw(people, current, () => renderMembers(me, current, load));
     redraw(planners, [current.planners, current.owner], () => renderPlanners(current, ownsProject(me, current), load));
-    const latest = await fetchRooms(id, 0);
-    redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
+    const latest = await fetchRooms(me, id, 0);
+    redraw(
+      rooms,
+      latest,
+      () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(me, id, latest, 0))),
+    );
     return current;
   };
   const project = await load();
@@ -54,17 +58,19 @@ export async function projectView({ me, id, signal }) {
   ];
 }
 
-/** @param {string} id @param {number} offset */
-const fetchRooms = (id, offset) => get("/rooms", { project: id, limit: PAGE_SIZE, offset });
+/** @param {Session} me @param {string} id @param {number} offset */
+const fetchRooms = (me, id, offset) => get("/rooms", { project: id, reader: me.uid, limit: PAGE_SIZE, offset });
 
-/** @param {string} id @param {Api.RoomSummary[]} rooms @param {number} offset */
-function renderRoomRows(id, rooms, offset) {
+/** @param {Session} me @param {string} id @param {Api.RoomSummary[]} rooms @param {number} offset */
+function renderRoomRows(me, id, rooms, offset) {
   const rows = rooms.map(renderRoomRow);
   const next = offset + PAGE_SIZE;
   /** @type {HTMLElement} */
   const more = h(
     "li",
-    quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))),
+    quietButton("Older rooms", async () =>
+      more.replaceWith(...renderRoomRows(me, id, await fetchRooms(me, id, next), next)),
+    ),
   );
   return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
 }

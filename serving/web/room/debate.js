@@ -15,7 +15,7 @@ import { announceChange, hasDebate, isBusy } from "./status.js";
 export function createDebate({ room_id: id, me, config, may_manage }) {
   const { log, composer, show } = createConversation({
     noun: "comment",
-    notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. It is not a vote.`,
+    notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it. It is not a vote.`,
     post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).finally(announceChange),
     renderActions: (message) =>
       message.is_yours ? renderWithdrawal(id, message) : may_manage && renderHiding(id, message),
@@ -65,6 +65,7 @@ function describeTwins(state) {
   if (!hasDebate(state)) return "Twins only vote in this room.";
   if (state.status !== "open") return "";
   if (isBusy(state)) return state.progress.text;
+  if (state.next_pass_at) return "The twins will debate the new comments in a moment. What they propose may change.";
   return state.conversation.length ? "" : "No position has been posted.";
 }
 

@@ -3,6 +3,7 @@
 import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { formatDate, joinParts } from "../lib/format.js";
+import { tag } from "../lib/widgets.js";
 import { describeTurnout, statusTag } from "./status.js";
 
 /** @param {Api.RoomSummary} room */
@@ -16,6 +17,7 @@ export function renderRoomRow(room) {
       "a.spread",
       { href: path`#/rooms/${room_id}` },
       h("div", h("h3", question), h("p", decision), h("small", facts)),
+      room.has_unread && tag("New comments", "chosen"),
       statusTag(room),
     ),
   );

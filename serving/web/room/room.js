@@ -42,6 +42,8 @@ export async function roomView({ me, id, signal }) {
   };
   const screen = createScreen(state, remove);
   screen.update(state);
+  // A private question, such as on a conflict that a comment has revealed, leaves the room's state as it is.
+  addEventListener("news-read", () => screen.update(state), { signal });
   startFollowing();
   return fill(view, screen.children);
 }

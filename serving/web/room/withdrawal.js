@@ -26,6 +26,7 @@ export function renderWithdrawal(room, { id, kind, voice }, onWithdrawn = announ
       `Withdraw this ${kind}?`,
       withdraw,
       h("p", CONSEQUENCE, voice === "twin" && ` Your twin writes no other ${kind} here.`),
+      kind === "comment" && h("p", "Your twin forgets what it learned from it, including any hard limit."),
       offer,
       actions(h("button.primary.bad", `Withdraw ${kind}`)),
     );

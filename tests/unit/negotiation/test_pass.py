@@ -143,8 +143,10 @@ async def test_an_unsent_position_reaches_only_the_mediator() -> None:
 async def test_a_vote_calls_no_twin_and_other_changes_cost_the_ballots_concerned() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
     await room.run()
-    await room.run(room.paper.parse_vote("ana", "lake", {}), Message(id="m", person="ana", text="Hello."))
+    await room.run(room.paper.parse_vote("ana", "lake", {}))
     assert [twin.asked for twin in room.twins] == [[], [], []]
+    await room.run(Message(id="m", person="ana", text="Hello."))
+    assert [twin.asked for twin in room.twins] == [["ballot"], [], []]
     room.twins.append(ScriptedTwin("dev", {"lake": 4}))
     await room.run(ProfileChanged(person="ben"), Joined(person="dev", name="Dev"))
     assert ([twin.asked for twin in room.twins], len(room.read)) == ([[], ["ballot"], [], ["ballot"]], 1)

@@ -1,4 +1,4 @@
-"""People comment, withdraw and correct, and none of that is a vote or holds up a room."""
+"""People comment, withdraw and correct, and none of that is a vote."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -79,7 +79,7 @@ async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) 
     assert (await group.get_history(room)).current.ballots["ben"] == before.current.ballots["ben"]
 
 
-async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
+async def test_a_comment_is_no_answer(group: Group) -> None:
     async def observe() -> object:
         view = await group.view(room, "cleo")
         state = view.build_state()
@@ -154,11 +154,10 @@ async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(
     assert (await group.read(room, "ben")).conversation[-1].describe() == "Cleo: Fine.\n    Ana: I will pay."
 
 
-async def test_comments_cost_no_round_and_have_a_limit(group: Group) -> None:
+async def test_comments_have_a_limit(group: Group) -> None:
     room = await open_room(group)
     for number in range(MAX_MESSAGES):
         last = await post(group, room, "cleo", f"Thought {number}", key="k")
-    assert (await group.get_history(room)).is_settled
     await withdraw(group, room, last)
     version = (await group.get_history(room)).version
     await post(group, room, "cleo", last.text, key="k")  # a late retry

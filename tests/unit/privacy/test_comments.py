@@ -1,0 +1,311 @@
+"""A comment teaches its author's twin, changes an open room by itself, and reveals conflicts in a closed one."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from ingestion.extraction.job import build_extractor
+from negotiation.commands import CastVote
+from negotiation.comments import COMMENT_PAUSE, find_next_pass
+from negotiation.messages import write_comment, write_hiding, write_withdrawal
+from negotiation.outcomes.conflicts import RoomConflict, find_conflict
+from negotiation.rooms import Rooms
+from parley.clock import FixedClock
+from parley.errors import LlmUnavailable
+from parley.ports import ChatMessage
+from parley.rooms.debate import Message
+from parley.rooms.submissions import CloseRequested, PassRequested, Reopened
+from tests.unit.actors.world import PROJECT
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
+from tests.unit.privacy.group import Group, list_ruled_out
+from tests.unit.privacy.posts import post
+
+ALLERGY = "I am allergic to peanuts."
+STEW = "peanut stew"
+
+
+class ClaimModel:
+    """An extractor's LLM that finds the given claims, unless it `is_down`."""
+
+    def __init__(self, *claims: dict[str, Any]) -> None:
+        self.claims = claims
+        self.is_down = False
+        self.prompt = ""
+
+    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
+        if self.is_down:
+            raise LlmUnavailable("It is down.")
+        self.prompt = messages[-1].content
+        return json.dumps({"statements": self.claims})
+
+
+@pytest.fixture
+async def group() -> Group:
+    group = await Group.create(ana="", ben="I love peanut stew. I like pizza.")
+    for person in ("ben", "ana"):
+        await group.allow_everything(person)
+    return group
+
+
+async def connect(group: Group, *claims: dict[str, Any]) -> ClaimModel:
+    """Let an LLM read Ana's words."""
+    model = ClaimModel(*claims)
+    group.world.dependencies = replace(group.world.dependencies, extractor=build_extractor(model))
+    group.twins["ana"] = await group.world.twin("ana")
+    return model
+
+
+async def open_room(group: Group, **terms: Any) -> str:
+    return await group.decide(STEW, "pizza", wait_for_people=True, expected=2, **terms)
+
+
+async def comment(group: Group, room: str, text: str, person: str = "ana", replies_to: str | None = None) -> Message:
+    group.world.clock.advance(timedelta(seconds=1))
+    message = write_comment(await group.get_history(room), person, text, replies_to)
+    await group.submit(room, message, reopen=False)
+    return message
+
+
+async def wait(group: Group, room: str, time: timedelta = 2 * COMMENT_PAUSE) -> None:
+    """Let time pass, and start the room from its journal, as its alarm does."""
+    group.world.clock.advance(time)
+    await group.submit(room)
+
+
+async def count_passes(group: Group, room: str) -> int:
+    return len((await group.get_history(room)).debate.passes)
+
+
+async def list_quotes(group: Group) -> list[str]:
+    return [entry.quote for entry in (await group.twins["ana"].memory.profile()).current]
+
+
+async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
+    history = await group.get_history(room)
+    return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
+
+
+@pytest.mark.parametrize("terms", [{}, {"mode": "poll"}, {"admits_guests": True}])
+async def test_an_allergy_in_a_comment_vetoes_at_once(group: Group, terms: dict[str, Any]) -> None:
+    room = await open_room(group, **terms)
+    await comment(group, room, ALLERGY)
+    assert list_ruled_out(await group.read(room, "ben")) == [STEW]
+
+
+async def test_only_its_author_can_make_their_twin_forget_a_comment(group: Group) -> None:
+    room = await open_room(group)
+    said = await comment(group, room, ALLERGY)
+    await group.submit(room, write_hiding(await group.get_history(room), said.id))
+    assert await list_quotes(group) == [ALLERGY]
+
+    await group.submit(room, write_withdrawal(await group.get_history(room), said.id, "ana"))
+    assert await list_quotes(group) == []
+
+
+async def test_a_withdrawn_comment_leaves_no_veto_and_no_pass(group: Group) -> None:
+    room = await open_room(group)
+    said = await comment(group, room, ALLERGY)
+    await group.submit(room, write_withdrawal(await group.get_history(room), said.id, "ana"))
+    assert list_ruled_out(await group.read(room, "ben")) == []
+    assert find_next_pass(await group.get_history(room)) is None
+
+
+async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
+    await comment(group, await open_room(group), f"I love zqxcrust pizza. {ALLERGY}")
+    other = await open_room(group)
+    twin = group.twins["ana"]
+    assert list_ruled_out(await group.read(other, "ben")) == [STEW]
+    assert "peanut" in (await group.read(other, "ana")).you.debate.note
+    assert "zqxcrust" not in await group.read_everything(other, "ben")
+    assert "zqxcrust" not in str(await twin.brief(PROJECT, "pizza"))
+    assert not (await twin.editor.load_policy("elsewhere")).list_entries("mediator")
+    assert not twin.memory.fold.build_shared_profile(frozenset({PROJECT})).entries
+    assert "zqxcrust" not in (await group.world.chat("ana", "Which pizza does Ana love?", asker="ben"))[0]
+
+
+async def test_repeating_a_view_in_a_comment_does_not_silence_it(group: Group) -> None:
+    await post(group, "ana", "I love pizza.")
+    await comment(group, await open_room(group), "I love pizza.")
+    assert (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
+
+
+@pytest.mark.parametrize("is_withdrawn", [False, True])
+async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group, is_withdrawn: bool) -> None:
+    await group.world.chat("ana", "Keep this private: I hate zqxsecret.")
+    room = await open_room(group)
+    await vote_for_pizza(group, room)
+    model = await connect(group)
+    asked = await comment(group, room, "Who likes olives?", "ben")
+    await comment(group, room, "Is there a bus?", "ben")
+    await comment(group, room, "Not me!", replies_to=asked.id)
+    if is_withdrawn:
+        await group.submit(room, write_withdrawal(await group.get_history(room), asked.id, "ben"), reopen=False)
+
+    await list_quotes(group)
+    assert "What shall we have for dinner?" in model.prompt
+    assert ("Who likes olives?" in model.prompt) != is_withdrawn
+    assert ("It has decided: pizza" in model.prompt) != is_withdrawn
+    assert "a bus" not in model.prompt
+    assert "zqxsecret" not in model.prompt
+
+
+async def test_a_post_is_read_without_what_a_comment_taught(group: Group) -> None:
+    await comment(group, await open_room(group), "I love zqxcrust pizza.")
+    model = await connect(group)
+    await post(group, "ana", "As I said, pizza.")
+    await list_quotes(group)
+    assert "As I said" in model.prompt
+    assert "zqxcrust" not in model.prompt
+
+
+async def test_comments_share_one_pass_after_the_last_of_them(group: Group) -> None:
+    room = await open_room(group)
+    for text in ("I love pizza.", "I like olives."):
+        await comment(group, room, text)
+        await wait(group, room, 0.75 * COMMENT_PAUSE)
+    assert await count_passes(group, room) == 1
+
+    await wait(group, room)
+    await wait(group, room)
+    assert await count_passes(group, room) == 2
+
+
+async def test_a_requested_pass_takes_the_place_of_the_scheduled_one(group: Group) -> None:
+    room = await open_room(group)
+    await comment(group, room, "I love pizza.")
+    await group.submit(room, PassRequested(person="ben"))
+    await wait(group, room)
+    assert await count_passes(group, room) == 2
+
+
+async def test_comments_start_no_fourth_pass(group: Group) -> None:
+    room = await open_room(group)
+    for food in ("olives", "figs", "rice"):
+        await comment(group, room, f"I like {food}.")
+        await wait(group, room)
+    assert await count_passes(group, room) == 3
+    assert find_next_pass(await group.get_history(room)) is None
+
+
+async def debate_new_price(*answers: dict[str, Any], strikes: str = "") -> Outing:
+    """Let the lido lead at £380, comment, and have the mediator give these answers after the pause."""
+    room = Outing(propose_lido(380), *answers, wait_for_people=True, expected=4)
+    room.cara.strikes = strikes
+    assert "£380" in (await room.run()).winner.wording
+
+    await room.submit(Message(id="price", person="ben", text="It's now £620 each."))
+    await room.run()
+    room.clock = FixedClock(room.clock.now() + 2 * COMMENT_PAUSE)
+    await room.run()
+    return room
+
+
+def propose_lido(price: int) -> dict[str, Any]:
+    lido = {"label": "Lido", "price": price, "currency": "GBP", "per": "person"}
+    return PROPOSAL | {"proposal": [lido], "decision": [f"We go to the lido, for £{price} each."]}
+
+
+async def test_a_new_price_replaces_the_proposal() -> None:
+    room = await debate_new_price(propose_lido(620))
+    assert "£620" in (await room.run()).winner.wording
+    assert "£380" not in await room.record()
+
+
+async def test_the_old_price_is_no_fallback_if_the_new_one_fails() -> None:
+    room = await debate_new_price(propose_lido(620), propose_lido(620), strikes="£620")
+    assert (await room.run()).winner.label == "lake"
+    assert "£380" not in await room.record()
+
+
+async def test_a_proposal_stays_if_the_mediator_sees_no_reason_to_change_it() -> None:
+    room = await debate_new_price(EXPLANATION)
+    assert len(room.read) == 2
+    assert (await room.run()).winner.label == "Lido"
+
+
+async def vote_for_pizza(group: Group, room: str) -> None:
+    for person in ("ben", "ana"):
+        await group.vote(room, person, option="pizza")
+
+
+async def test_a_room_with_all_its_answers_waits_for_the_scheduled_pass(group: Group) -> None:
+    room = await open_room(group)
+    await comment(group, room, "I love pizza.")
+    await vote_for_pizza(group, room)
+    assert (await group.get_history(room)).status == "open"
+
+    await wait(group, room)
+    assert (await group.get_history(room)).closed_by == "answered"
+
+
+async def test_the_organiser_need_not_wait_for_it(group: Group) -> None:
+    room = await open_room(group)
+    await comment(group, room, "I love pizza.")
+    await group.submit(room, CloseRequested())
+    assert (await group.get_history(room)).closed_by == "organiser"
+
+
+async def test_a_vote_does_not_overrule_an_allergy_in_its_own_reason(group: Group) -> None:
+    room = await open_room(group)
+    rooms = Rooms(group.world.journal, group.world.clock)
+    await rooms.submit(room, CastVote(person="ana", option=STEW, why=ALLERGY, post_why=True))
+    await wait(group, room)
+    assert list_ruled_out(await group.read(room, "ben")) == [STEW]
+
+
+@pytest.mark.parametrize(("is_down", "status"), [(False, "closed"), (True, "open")])
+async def test_a_poll_waits_only_until_a_comment_is_read(group: Group, is_down: bool, status: str) -> None:
+    room = await open_room(group, mode="poll")
+    model = await connect(group)
+    model.is_down = is_down
+    await comment(group, room, "One more thing.")
+    await vote_for_pizza(group, room)
+    assert (await group.get_history(room)).status == status
+
+
+@pytest.mark.parametrize(
+    ("option", "text"),
+    [
+        ({"label": STEW}, ALLERGY),
+        (
+            {"label": "Friday", "start": "2026-12-04T18:00:00Z", "end": "2026-12-04T20:00:00Z"},
+            "I am away on 4 December 2026.",
+        ),
+    ],
+)
+async def test_a_conflict_in_a_closed_room_is_its_authors_alone(
+    group: Group, option: dict[str, str], text: str
+) -> None:
+    room = await group.decide(issues=[{"name": "dinner", "options": [option]}], wait_for_people=True, expected=2)
+    for person in ("ben", "ana"):
+        await group.vote(room, person, option=option["label"])
+    await comment(group, room, text)
+    await wait(group, room)
+    assert (await check(group, room)).is_hard
+    assert await check(group, room, "ben") is None
+    assert (await group.get_history(room)).status == "closed"
+
+
+@pytest.mark.parametrize("is_dated", [False, True])
+async def test_somebody_who_can_no_longer_work_can_give_their_tasks_back(is_dated: bool) -> None:
+    group = await Group.create(ana="I am good at design.", ben="I am good at testing.")
+    today = group.world.clock.now().date()
+    tasks = [{"name": name, "kind": "assignment", "hours": 20} for name in ("design", "testing")]
+    period = {"start": today + timedelta(days=45), "end": today + timedelta(days=75)} if is_dated else None
+    room = await group.decide(question="Who does what?", issues=tasks, period=period)
+    await wait(group, room, timedelta(days=40 if is_dated else 10))
+
+    today = group.world.clock.now().date()
+    more = {"since": str(today + timedelta(days=3)), "until": str(today + timedelta(days=90))}
+    await connect(
+        group, {"kind": "capacity", "amount": 0, "quote": "do any work", "audience": "mediator", "more": more}
+    )
+    await comment(group, room, "I start a new job on Monday and can't do any work for three months.")
+    assert (await check(group, room)).is_hard
+
+    result = await group.submit(room, Reopened(person="ana"))
+    assert {owner for _, owner in result.winner.parts} == {"ben"}
