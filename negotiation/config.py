@@ -191,6 +191,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
         asked_at=environment.asked_at,
         timezone=environment.timezone,
         issues=request.issues,
+        description="" if request.admits_guests else environment.description,
     )
     _check_question(parse_request, environment.timezone)
     return parse_request
@@ -200,6 +201,7 @@ def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = (
     """Return what a parser needs to read an open room's question again, with any corrected `issues`."""
     return ParseRequest(
         issues=tuple(issues),
+        description="" if config.proposal.admits_guests else config.proposal.description,
         participants={person: config.names.get(person, person) for person in config.proposal.participants},
         **config.proposal.model_dump(include={"question", "asked_at", "timezone"}),
     )

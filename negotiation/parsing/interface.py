@@ -25,6 +25,7 @@ class ParseRequest(Value):
         participants: Names by person ID.
         asked_at: The time that relative dates count from.
         timezone: The IANA time zone, unless the question names another.
+        description: What the project is about. Only an LLM reads it.
         context: Project context, which an LLM reads in the same call.
     """
 
@@ -33,6 +34,7 @@ class ParseRequest(Value):
     participants: Mapping[str, str] = Field(default_factory=dict)
     asked_at: datetime
     timezone: str = "UTC"
+    description: str = ""
     context: tuple[ContextSource, ...] = ()
 
     @property

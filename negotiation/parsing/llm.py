@@ -123,7 +123,9 @@ class OptionOutput(Value):
 
     label: str = Field(description="its short name in the question's own words, without remarks")
     facts: list[_Quote] = Field(default=[], description="all else that the question says about it")
-    categories: list[Category] = Field(default=[], description='a restaurant: food, place. A bare date: only "time"')
+    categories: list[Category] = Field(
+        default=[], description='a restaurant: food, place. A bare date: only "time". A rule, even on food: other'
+    )
     time: TimeOutput | None = Field(
         default=None, description="when it takes place; not opening hours, a deadline or the date of a document"
     )
@@ -327,6 +329,8 @@ def _write_input(request: ParseRequest) -> dict[str, object]:
         "participants": request.participants,
         "question": request.question,
     }
+    if request.description:
+        content["project"] = request.description
     if request.issues:
         content["issues"] = [
             {"name": issue.name, "type": _get_type(issue, request), "options": list(map(_write_option, issue.options))}
@@ -359,7 +363,7 @@ class _Converter:
 
     def __init__(self, request: ParseRequest) -> None:
         self._request = request
-        self._source = "\n".join([request.question, *(issue.name for issue in request.issues)])
+        self._source = "\n".join([request.question, *(issue.name for issue in request.issues), request.description])
 
     def convert(self, output: QuestionOutput) -> ParsedQuestion:
         """Check the model's answer against the request, and build the parsed question from it."""
@@ -391,7 +395,7 @@ class _Converter:
             optional=tuple(self._find_person(named.person) for named in output.optional if self._quote(named.quote)),
             hours=self._convert_hours(output.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
-            unused=tuple(self._quote(part) for part in output.unused if not self._is_option_text(part)),
+            unused=tuple(self._quote(part) for part in output.unused if not self._is_background(part)),
             context=context,
             searches=tuple(search[:_MAX_SEARCH_CHARS] for search in output.searches[:_MAX_SEARCHES]),
         )
@@ -489,13 +493,15 @@ class _Converter:
         """Return a quote as the source or the question has it, on one line. Raises ValueError if it is not there."""
         return " ".join(copy_quote(text, source or self._source).split())
 
-    def _is_option_text(self, text: str) -> bool:
-        """Return whether a quote comes from a given option, and not from the question.
+    def _is_background(self, text: str) -> bool:
+        """Return whether a quote comes from a given option or the project's description, and not from the question.
 
-        Twins see all of a given option's text, so none of it is unused.
+        Twins read all of both, so none of it is unused.
         """
-        texts = (" ".join((option.label, *option.facts)) for issue in self._request.issues for option in issue.options)
-        return not find_quote(text, [self._source]) and bool(find_quote(text, list(texts)))
+        request = self._request
+        asked = [request.question, *(issue.name for issue in request.issues)]
+        options = [" ".join((option.label, *option.facts)) for issue in request.issues for option in issue.options]
+        return not find_quote(text, asked) and bool(find_quote(text, [*options, request.description]))
 
 
 def _convert_price(output: PriceOutput, nights: int | None = None) -> Price:

@@ -18,6 +18,10 @@ Background, what is already settled, a deadline for replies and "what do you thi
 price or date that belongs to an option. A policy, rule or design that has to be written as one coherent text is ONE \
 "choice" of "one", even if the question asks about several of its aspects or uses a plural.
 
+`project` describes what the group is doing. Read the question as a member would who knows it: the options, tasks, \
+days, hours and prices that it gives for this very matter count as stated, unless the question says otherwise. If it \
+allows only certain days, offer exactly those. It adds no issue, and nothing to `unused`.
+
 If the input has `issues`, return exactly those, in order, with their `type` where it is given. For a choice, return \
 each given option, in order, with its label unchanged. Add what the labels, their facts and the question state.
 
@@ -59,6 +63,6 @@ has a `value`, with no `issues` if it concerns none."""
 
 PARSE_WITH_CONTEXT_PROMPT = f"""{PARSE_PROMPT}
 
-{CONTEXT_PROMPT} Every other field comes from the question alone: keep the options that only the context rules out, \
+{CONTEXT_PROMPT} No other field comes from the context: keep the options that only the context rules out, \
 and add none from it. A reference to the context, such as "from the shortlist", is not `unused`."""
 """Job `PARSE`, when the same call also reads the project's context."""

@@ -48,7 +48,7 @@ def restore_candidate(request: ParseRequest, candidate: Candidate, given: Option
 
 def _restore_prices(request: ParseRequest, candidate: Candidate) -> list[Price]:
     """Return the LLM's prices for a candidate. If they differ from the written amounts, add those as disputed."""
-    source = f"{request.question} {candidate.description}"
+    source = f"{request.question} {request.description} {candidate.description}"
     prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
     written = parse_prices(candidate.description)
     if not written or _keeps_price(prices, written):

@@ -4,9 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
+from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.parsing.ability import check_ability
+from negotiation.parsing.job import build_parser
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.profile.money import PriceLimit
+from tests.unit.matching import requests
 from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice, parse
 
 
@@ -68,6 +71,24 @@ async def test_a_label_cannot_talk_the_model_out_of_its_price_or_date(obeyed: Js
     [gala] = parsed.issues[0].candidates
     assert gala.start == datetime(2026, 6, 13, 19, tzinfo=UTC)
     assert [(price.amount, price.per) for price in gala.attributes.prices if price.disputed] == [(90, "person")]
+
+
+CLUB = RoomEnvironment(
+    room="r", names={"ana": "Ana"}, asked_at=datetime(2026, 6, 1, tzinfo=UTC), description="Roma or Lotus. No dogs."
+)
+WHERE = RoomRequest(project="club", question="Where do we meet?", participants=("ana",))
+
+
+async def test_the_projects_description_can_give_the_options_and_is_never_unused() -> None:
+    model = requests.ScriptedModel(lambda _: choice({"label": "Roma"}, {"label": "Lotus"}) | {"unused": ["No dogs"]})
+    parsed = await build_parser(model).parse(make_parse_request(WHERE, CLUB))
+    assert [prompt["project"] for prompt in model.prompts] == [CLUB.description]
+    assert [candidate.label for candidate in parsed.issues[0].candidates] == ["Roma", "Lotus"]
+    assert not parsed.unused
+
+
+def test_a_question_for_guests_is_read_without_the_description() -> None:
+    assert not make_parse_request(WHERE.replace(admits_guests=True), CLUB).description
 
 
 async def test_the_model_decides_which_written_values_are_meant() -> None:
