@@ -51,6 +51,7 @@ class Speech(Value):
 
     text: str
     used: tuple[int, ...] = ()
+    reserve: tuple[int, ...] = ()
 
 
 async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
@@ -59,7 +60,7 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sour
 
     def read(speech: Speech) -> Speech:
         """Return the LLM's speech. Raises ValueError if it is too long, or cites no entry or an unknown one."""
-        require_numbers(speech.used, numbered, "entry")
+        require_numbers((*speech.used, *speech.reserve), numbered, "entry")
         if speech.text.strip() and not speech.used:
             raise ValueError("list the entries that you `used`, or leave the text empty")
         if len(speech.text) > MAX_MESSAGE_LENGTH:
@@ -131,7 +132,7 @@ class Speaker:
 
         person = self.policy.profile.person
         raised = [message.text for message in self.proposal.messages if message.person != person]
-        if not raised:
+        if not (raised and self._has_more_to_say()):
             return None
         searches = await self.selector.list_searches(self.proposal)
         selected = await self.selector.select(self._entries, [*searches, *join_searches(raised)])
@@ -143,6 +144,21 @@ class Speaker:
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
+
+    def _has_more_to_say(self) -> bool:
+        """Return whether the twin has an entry or a post that it has not voiced here, and that may answer the others.
+
+        The writer of its position has said which could answer other twins. What people write cannot be foreseen.
+        """
+        person = self.policy.profile.person
+        own = [message for message in self.proposal.messages if message.person == person]
+        others = [message for message in self.proposal.messages if message.person != person]
+        unvoiced = {source.id for source in (*self._entries, *self.policy.posts)}
+        unvoiced -= {id for message in own for id in message.cited}
+
+        if all(message.by_twin for message in others):
+            unvoiced &= {id for message in own for id in message.reserve}
+        return bool(unvoiced)
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
         """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
@@ -183,8 +199,9 @@ class Speaker:
             return None
 
         used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
+        reserve = [source.id for number, source in enumerate(read, 1) if number in speech.reserve]
         await self.log_sources(used)
-        return message.replace(used=used)
+        return message.replace(used=used, reserve=reserve)
 
     def _build_message(
         self,

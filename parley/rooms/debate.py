@@ -47,6 +47,7 @@ class Message(Value):
         replies_to: The ID of the message that it answers.
         sources: The IDs of all entries and posts that its writer read. Never published.
         used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.
+        reserve: Those that a position left out, and that could answer another member. Never published.
         proposed: The candidates that it adds to a room, by issue name.
     """
 
@@ -58,6 +59,7 @@ class Message(Value):
     replies_to: str | None = None
     sources: tuple[str, ...] = ()
     used: tuple[str, ...] = ()
+    reserve: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
     @property

@@ -89,6 +89,22 @@ async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: b
     assert len(model.prompts) == calls
 
 
+@pytest.mark.parametrize(
+    ("used", "reserve", "by_twin", "is_asked"),
+    [([1], [2], True, True), ([1], [], True, False), ([1], [], False, True), ([1, 2], [2], False, False)],
+)
+async def test_a_reply_needs_an_unused_entry_that_may_answer_the_others(
+    used: list[int], reserve: list[int], by_twin: bool, is_asked: bool
+) -> None:
+    model = ScriptedModel(lambda _: {"text": "Sushi, please.", "used": used, "reserve": reserve})
+    fold = make_fold(SUSHI, say("I own a ladder.", "ladders"))
+    opening = await make_speaker(fold, DINNER, model).write_position()
+
+    said = [opening.position, DINNER.messages[0].replace(by_twin=by_twin)]
+    await make_speaker(fold, DINNER.replace(messages=said), model).write_reply()
+    assert ("debate" in model.prompts[-1]) == is_asked
+
+
 async def test_no_call_is_made_without_group_entries() -> None:
     speaker = make_speaker(make_fold(ALLERGY), DINNER, model := make_writer())
     assert (await speaker.write_position()).note
