@@ -6,16 +6,19 @@ from typing import Literal
 from pydantic import Field
 
 from actors.matching.prompts import OCCASIONS_PROMPT
+from actors.profile.validity import ExceptionIndex
 from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
-from parley.profile.entries import Profile
+from parley.profile.base import Limit
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
 
 _MAX_OPTION_CHARS = 300
+_MAX_UNJUDGED = 12  # The wishes for more occasions would crowd a prompt.
 
 
 class OccasionFit(Value):
@@ -37,21 +40,30 @@ async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatM
 
     The result is empty if there are no such entries, or if no LLM answers. A person can have hundreds of occasions, so
     one that the LLM leaves out does not apply. It must answer for those of hard limits.
+
+    Nothing is asked if code needs no answer: the LLM that speaks or rates reads a wish together with its occasion.
     """
-    occasions: set[str] = set()
-    of_limits: set[str] = set()
-    for entry in profile.current:
-        if entry.scope.occasion and entry.scope.project in (None, proposal.project) and not entry.unused:
-            occasions.add(entry.scope.occasion)
-            if entry.value.is_hard:
-                of_limits.add(entry.scope.occasion)
-    if model is None or not occasions:
+    narrow = [entry for entry in profile.current if entry.scope.occasion and not entry.unused]
+    entries = [entry for entry in narrow if entry.scope.project in (None, proposal.project)]
+    if model is None or not entries:
         return {}
+
+    occasions = {str(entry.scope.occasion) for entry in entries}
+    of_limits = {str(entry.scope.occasion) for entry in entries if entry.value.is_hard}
+    if len(occasions) <= _MAX_UNJUDGED and not _bear_on_limits(entries, profile):
+        return {occasion: {QUESTION: "unclear"} for occasion in occasions}
 
     try:
         return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, proposal)
     except LlmError:  # The ballot's own call reports an outage.
         return {}
+
+
+def _bear_on_limits(entries: Sequence[ProfileEntry], profile: Profile) -> bool:
+    """Return whether any of the entries is a limit or an exception to one, which code has to apply."""
+    if any(isinstance(entry.value, Limit) for entry in entries):
+        return True
+    return any(map(ExceptionIndex(entries).find, profile.limits))
 
 
 async def _ask_llm(

@@ -7,6 +7,7 @@ import pytest
 
 from actors.matching.job import build_matcher
 from actors.profile.forms import Form
+from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from scenarios.simulation.room import configure_simulation
 from tests.fakes.judgements import judge_all
@@ -78,7 +79,8 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
 ) -> None:
     ana = await world.twin("ana")
     [entry] = (await ana.memory.profile()).current
-    typed = ana.memory.fold.statements[entry.id].replace(origin="form", scope=Scope(occasion="parties")).restate()
+    limit = ana.memory.fold.statements[entry.id].replace(value=PriceLimit(amount=20))
+    typed = limit.replace(origin="form", scope=Scope(occasion="parties")).restate()
     await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
 
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})

@@ -152,6 +152,13 @@ async def test_an_llm_may_leave_out_the_occasion_of_a_wish() -> None:
     assert found == ["met", "violated", "violated"]
 
 
+async def test_the_occasion_of_a_wish_alone_costs_no_call() -> None:
+    wish = make_entry(Preference(subject="cake", score=1), scope=Scope(occasion="parties"))
+    model = answer()
+    await check([budget(20), wish], "Lunch?", *PRICES, model=model)
+    model.complete.assert_not_called()
+
+
 async def test_an_llm_lifts_no_limit_by_leaving_out_its_occasion() -> None:
     assert await check(MEALS, "Where do we eat?", *PRICES, model=answer()) == ["met", "unknown", "unknown"]
 
