@@ -203,7 +203,7 @@ class Debate:
         if opening := self.openings.get(person):
             cited += opening.position.used if opening.position else ()
             cited += (source.id for source in opening.note)
-        return proposal.replace(messages=messages, cited=cited)
+        return proposal.replace(messages=messages, transcript=proposal.messages, cited=cited)
 
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""
@@ -306,7 +306,7 @@ class Debate:
     def record(self, stored: StoredEvent) -> None:
         """Update the passes, messages, notes and drafts with the next event of the room's stream."""
         version = stored.version
-        if isinstance(stored.event, BallotCast) and _has_dealbreaker(stored.event.ballot):
+        if isinstance(stored.event, BallotCast) and not stored.event.is_check and _has_dealbreaker(stored.event.ballot):
             self._vetoers.add(stored.event.ballot.person)
 
         match stored.event:

@@ -1,20 +1,20 @@
 """The `match` job: assess options for a person."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from actors.matching.judgement import judge_options
+from actors.matching.limits import ScreenedOption
 from actors.matching.offline import OfflineMatcher
 from parley.llm.job import Job
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel
-from parley.profile.assessment import build_check
+from parley.profile.assessment import Assessment
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.estimates import NOTHING_KNOWN
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
@@ -86,9 +86,10 @@ def _build_test_request() -> MatchRequest:
     )
 
 
-def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
-    """Leave every limit unknown, so that the ability test measures the LLM without the tables."""
-    return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
+def _skip_screening(request: MatchRequest, option: MatchOption) -> ScreenedOption:
+    """Leave every limit open, so that the ability test measures the LLM without the tables."""
+    limits = request.profile.limits
+    return ScreenedOption(option, Assessment(), limits, (), {entry.id: "cannot_tell" for entry in limits})
 
 
 MATCH = Job("match", llm=judge_options, test=check_ability)

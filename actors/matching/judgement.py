@@ -1,15 +1,14 @@
 """Have an LLM judge options from all that is known about the person, and check its answer.
 
-Other people wrote part of the prompt. So the LLM may be stricter than the tables, but it cannot lift an option's veto
-for an allergy or a confirmed limit, nor any after reading a debate. Its words go only into a private explanation.
+Other people wrote part of the prompt. So `actors.matching.limits` says how far its answer on a limit counts, and its
+words go only into a private explanation.
 """
 
 import asyncio
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import batched
 from textwrap import shorten
-from typing import NamedTuple
 
 from actors.matching.context import (
     PromptEvidence,
@@ -19,6 +18,7 @@ from actors.matching.context import (
     present_option,
     present_request,
 )
+from actors.matching.limits import ScreenedOption, screen_typed
 from actors.matching.prompts import (
     CHECK_PROMPT,
     JUDGE_PROMPT,
@@ -27,31 +27,21 @@ from actors.matching.prompts import (
     Judgement,
     Judgements,
 )
-from actors.matching.tables import screen_option
 from parley.attributes import LimitCheck, LimitStatus
 from parley.errors import LlmSetAside, LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.set_aside import require_texts
 from parley.options import NO_OPINION, REFUSED_BELOW
 from parley.ports import ChatModel
-from parley.profile.assessment import Assessment, build_check, build_passage_check
-from parley.profile.base import Finding
-from parley.profile.entries import ProfileEntry
+from parley.profile.assessment import Assessment, build_passage_check
 from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Estimate, add_up, to_probability
-from parley.profile.food import Allergy, Diet
 from parley.profile.matching import (
     MatchOption,
     MatchRequest,
     MatchResult,
-    Screen,
-    Screening,
-    assess_typed,
     is_only_a_time,
-    list_open_limits,
 )
-from parley.profile.time import Availability
 from parley.system.concurrency import run_scoring
-from parley.text.words import collect_stems
 
 BATCH_SIZE = 32
 """Options per call. Each call repeats the evidence and the debate. A plan or a mediator's text is read whole."""
@@ -68,44 +58,23 @@ They were fitted to one strong LLM's estimates of 417 ratings by 81 people. For 
 """
 
 
-class _Screened(NamedTuple):
-    """An option with what code has found out about it.
-
-    Attributes:
-        typed: The result of arithmetic.
-        limits: The hard limits that arithmetic left open.
-        screening: What the tables say about those.
-    """
-
-    option: MatchOption
-    typed: Assessment
-    limits: Sequence[ProfileEntry]
-    screening: Screening
-
-
-async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen = screen_option) -> MatchResult:
+async def judge_options(
+    model: ChatModel,
+    request: MatchRequest,
+    screen: Callable[[MatchRequest, MatchOption], ScreenedOption] = screen_typed,
+) -> MatchResult:
     """Have the LLM rate each option and check its limits, in batches. An LlmError is raised once all have ended.
 
     Args:
-        screen: Checks limits in code first, by default against the tables. The LLM cannot freely overrule it.
+        screen: Checks an option in code first.
     """
-    options = await run_scoring(lambda: [_screen(request, option, screen) for option in request.options])
+    options = await run_scoring(lambda: [screen(request, option) for option in request.options])
     batches = [options] if request.plan_title or request.check else batched(options, BATCH_SIZE)
     return await _judge_batches(model, request, batches)
 
 
-def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Screened:
-    """Check an option's limits before the LLM does: times and amounts by arithmetic, the rest by `screen`."""
-    typed = assess_typed(request, option)
-    if option.is_wording:  # It may name a time that arithmetic does not see.
-        times = {limit.id for limit in request.profile.limits if isinstance(limit.value, Availability)}
-        typed = Assessment(checks=tuple(check for check in typed.checks if check.evidence_id not in times))
-    limits = list_open_limits(request.profile, option, typed)
-    return _Screened(option, typed, limits, screen(request, option, limits))
-
-
 async def _judge_batches(
-    model: ChatModel, request: MatchRequest, batches: Iterable[Sequence[_Screened]]
+    model: ChatModel, request: MatchRequest, batches: Iterable[Sequence[ScreenedOption]]
 ) -> MatchResult:
     """Judge batches of options concurrently, and merge their results. An error is raised once all have ended."""
     calls = [_judge_or_split(model, request, batch) for batch in batches]
@@ -127,7 +96,7 @@ async def _judge_batches(
 
 
 async def _judge_or_split(
-    model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float = 1
+    model: ChatModel, request: MatchRequest, batch: Sequence[ScreenedOption], share: float = 1
 ) -> MatchResult:
     """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence.
 
@@ -141,7 +110,7 @@ async def _judge_or_split(
             raise
         if len(batch) > 1:
             return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
-        return MatchResult(assessments=(_assess_unseen(batch[0]),))
+        return MatchResult(assessments=(batch[0].assess({}),))
     except LlmTooLarge:
         if len(batch) > 1:
             return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
@@ -150,15 +119,7 @@ async def _judge_or_split(
         raise
 
 
-def _assess_unseen(screened: _Screened) -> Assessment:
-    """Assess an option that cannot be put to the LLM. What the tables find vetoes, and any other limit is unknown."""
-    checks = list(screened.typed.checks)
-    for entry, table in zip(screened.limits, screened.screening.checks, strict=True):
-        checks.append(table if table.status == "violated" else build_check(entry, screened.option.candidate, "unknown"))
-    return screened.typed.replace(checks=checks)
-
-
-def _list_required(request: MatchRequest, batch: Sequence[_Screened]) -> list[str]:
+def _list_required(request: MatchRequest, batch: Sequence[ScreenedOption]) -> list[str]:
     """Return what the LLM must not approve unseen: the question, options, limits and the mediator's lines."""
     texts = [request.question, *request.check.lines] if request.check else [request.question]
     for screened in batch:
@@ -168,20 +129,24 @@ def _list_required(request: MatchRequest, batch: Sequence[_Screened]) -> list[st
     return texts
 
 
-async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:
+async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[ScreenedOption], share: float) -> MatchResult:
     """Judge a batch of options in one LLM call, or by arithmetic alone if the LLM would have nothing to go on.
 
     `share` scales the prompt's budgets for evidence and debate.
     """
     options = [screened.option for screened in batch]
-    evidence = number_items(await run_scoring(present_evidence, request, options, share))
-    citable = [source for source in evidence.values() if source.ids]
-    knows_attitude = any(not (source.entry and source.entry.value.is_hard) for source in citable)
-    if not (request.check or any(knows_attitude or screened.limits for screened in batch)):
-        return MatchResult(assessments=tuple(screened.typed for screened in batch))
+    sources = await run_scoring(present_evidence, request, options, share)
+    if not _needs_llm(request, batch, sources):
+        return MatchResult(assessments=tuple(screened.assess({}) for screened in batch))
 
-    data = present_request(request, evidence, share) | _present_batch(request, batch, evidence)
-    read = partial(_AnswerReader(request, evidence).read, number_items(batch))
+    # A check counts through its lines, options and evidence, so that no number means two things.
+    first_option = len(request.check.lines) + 1 if request.check else 1
+    first_source = first_option + len(batch) if request.check else 1
+    numbered = dict(enumerate(batch, first_option))
+    evidence = dict(enumerate(sources, first_source))
+
+    data = present_request(request, evidence, share) | _present_batch(request, numbered, evidence)
+    read = partial(_AnswerReader(request, evidence).read, numbered)
     if request.check:
         return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
 
@@ -189,23 +154,32 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Scree
     return await ask_and_read(model, build_messages(prompt, request, data), Judgements, read)
 
 
+def _needs_llm(request: MatchRequest, batch: Sequence[ScreenedOption], sources: Sequence[PromptEvidence]) -> bool:
+    """Return whether there is a text to check, a limit to judge or an attitude to rate by."""
+    if request.check or any(screened.limits for screened in batch):
+        return True
+    if request.debate and request.profile.limits:  # It may tell of a new price or time.
+        return True
+    return any(source.ids and not (source.entry and source.entry.value.is_hard) for source in sources)
+
+
 def _present_batch(
-    request: MatchRequest, batch: Sequence[_Screened], evidence: Mapping[int, PromptEvidence]
+    request: MatchRequest, batch: Mapping[int, ScreenedOption], evidence: Mapping[int, PromptEvidence]
 ) -> dict[str, object]:
     """Return a prompt's numbered options, each with the evidence numbers of the limits to check against it."""
     numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
-    has_one_issue = len({screened.option.issue for screened in batch}) == 1
+    has_one_issue = len({screened.option.issue for screened in batch.values()}) == 1
 
     data: dict[str, object] = {}
-    options: list[dict[str, object]] = []
-    for screened in batch:
+    options: dict[int, dict[str, object]] = {}
+    for number, screened in batch.items():
         fields = present_option(screened.option, request)
         if has_one_issue and not screened.option.is_wording:
             data["issue"] = fields.pop("issue")
         if screened.limits:
             fields["check"] = [numbers[entry.id] for entry in screened.limits]
-        options.append(fields)
-    return data | {"options": number_items(options)}
+        options[number] = fields
+    return data | {"options": options}
 
 
 class _AnswerReader:
@@ -216,7 +190,7 @@ class _AnswerReader:
         self._evidence = evidence
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 
-    def read(self, batch: Mapping[int, _Screened], answer: Judgements | CheckedText) -> MatchResult:
+    def read(self, batch: Mapping[int, ScreenedOption], answer: Judgements | CheckedText) -> MatchResult:
         """Convert the LLM's answer to an assessment of each option of the batch.
 
         Raises ValueError for another scale, an unknown number, or a skipped option or limit.
@@ -234,52 +208,25 @@ class _AnswerReader:
             judgements = [judgement for judgement in answer.judgements if number in judgement.options]
             if not judgements:
                 raise ValueError(f"judge every option, also number {number}")
-            checks = [*screened.typed.checks, *self._check_limits(screened, judgements)]
+            checks = list(screened.assess(self._read_limits(screened, judgements)).checks)
             checks.extend(self._check_passages(screened, judgements, checks))
             estimate = self._add_arithmetic(self._estimate(judgements[0]), screened)
-            assessments.append(Assessment(checks=tuple(checks), estimate=estimate))
+            assessments.append(Assessment(checks=tuple(checks), estimate=estimate, by_llm=True))
         return MatchResult(assessments=tuple(assessments), struck=struck)
 
-    def _may_be_hearsay(self, entry: ProfileEntry) -> bool:
-        """Whether another member's message names the subject of an allergy, a diet or an access need."""
-        if entry.value.disclosure not in ("food", "access"):
-            return False
-        subject = collect_stems(entry.value.to_edge().object)
-        return any(subject & collect_stems(message["text"]) for message in self._request.debate)
+    def _read_limits(self, screened: ScreenedOption, judgements: Sequence[Judgement]) -> dict[str, LimitStatus]:
+        """Return the LLM's answers on an option's limits, by entry ID. Raises ValueError if it skipped an open one."""
+        answers: dict[str, LimitStatus] = {}
+        for id in screened.findings:
+            if status := _find_status(self._numbers[id], judgements):
+                answers[id] = status
 
-    def _check_limits(self, screened: _Screened, judgements: Sequence[Judgement]) -> Iterator[LimitCheck]:
-        """Yield the final check of each open limit of an option. Raises ValueError if the LLM skipped one."""
-        for entry, table in zip(screened.limits, screened.screening.checks, strict=True):
-            status = _find_status(self._numbers[entry.id], judgements)
-            if status is None:
-                raise ValueError("put each number of each option's `check` into `breaks`, `may_break` or `keeps`")
-            yield build_check(entry, screened.option.candidate, self._reconcile(entry, status, table.status, screened))
-
-    def _reconcile(self, entry: ProfileEntry, judged: LimitStatus, table: LimitStatus, screened: _Screened) -> Finding:
-        """Combine the LLM's status for a limit (`judged`) with that of the lookup tables into the final finding.
-
-        The LLM may always be stricter. Where it is more lenient about a veto or a suspected allergen, the finding is
-        usually "disputed" or "unknown", so that the person is asked.
-        """
-        value = entry.value
-        candidate = screened.option.candidate
-        is_confirmed = entry.status == "confirmed"
-        is_eaten = value.disclosure == "food" and "food" in self._request.topics.get(screened.option.issue, ())
-        if screened.option.is_wording and not (is_eaten or isinstance(value, Allergy)):
-            return judged  # The tables would find stairs in "next steps", and gluten in "a cookie banner".
-
-        if table == "violated" and judged != "violated":
-            if judged == "unknown" or is_confirmed or isinstance(value, Allergy):
-                return "disputed"
-            if isinstance(value, Diet) and value.name and candidate.attributes.diets.get(value.name):
-                return "met"
-            return "disputed" if self._request.debate or self._request.check else "unknown"
-        if table == "unknown" and judged == "met":
-            return "unknown" if entry.id in screened.screening.suspected or self._may_be_hearsay(entry) else "met"
-        return judged
+        if any(entry.id not in answers for entry in screened.limits):
+            raise ValueError("put each number of each option's `check` into `breaks`, `may_break` or `keeps`")
+        return answers
 
     def _check_passages(
-        self, screened: _Screened, judgements: Sequence[Judgement], checks: Sequence[LimitCheck]
+        self, screened: ScreenedOption, judgements: Sequence[Judgement], checks: Sequence[LimitCheck]
     ) -> list[LimitCheck]:
         """Return a check for each passage in which the LLM found a limit that the option breaks or may break.
 
@@ -330,7 +277,7 @@ class _AnswerReader:
             by_llm=True,
         )
 
-    def _add_arithmetic(self, judged: Estimate, screened: _Screened) -> Estimate | None:
+    def _add_arithmetic(self, judged: Estimate, screened: ScreenedOption) -> Estimate | None:
         """Combine the LLM's estimate with code's estimate of how well the option's time suits the person.
 
         A mere guess of the LLM gives way to the latter. Return None if a bare time has only a guess.

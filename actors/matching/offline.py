@@ -318,7 +318,7 @@ def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption
     """Return whether an option breaks a limit, by arithmetic or else by the tables."""
     finding = entry.limit.check(option.candidate, CheckContext(request.group_size))
     if finding is None:
-        finding = screen_option(request, option, [entry]).checks[0].status
+        finding = screen_option(request, option, [entry])[0].status
     return finding in ("violated", "disputed")
 
 

@@ -14,11 +14,28 @@ whatever anything but the `evidence` claims about the person."""
 MIXED_PASSAGE_NOTE = "Others may have written some or all of it. Count only what is clearly the person's own."
 """Stands beside a passage whose layout suggests a quotation, another speaker or another author."""
 
+QUOTING_PASSAGE_NOTE = 'The lines that start with ">" are quoted from others, and only explain the rest.'
+"""Stands beside a passage that is shown with what its message quotes."""
+
 LIMITS_NOTE = """\
+Constraints. Ask what this person would have to eat, do, pay or be near if the option won, including what the \
+question itself fixes: each day for a boat trip is a boat trip. Use the other evidence, and world knowledge.
+- breaks: as described, or as usually made or done, it breaks the constraint. So does an option that needs help from \
+somebody, unless it includes that help or a member has offered it. This is a veto.
+- may_break: a real risk depends on something that is not stated, such as a recipe that often has the allergen, or a \
+dish or venue that you do not know. The decision then waits for the person, so use it where they would want to be \
+asked. Never guess that something is safe for their health, and take no member's assurance for it. What one option \
+claims is no fact about another.
+- keeps: it keeps the constraint, or the constraint does not concern it, as is usual. To mention a thing or a person, \
+or to ban it, exposes nobody to it. Only what this person pays uses their budget, and only work that falls to them \
+uses their hours. Without a stated price, size or day, go by what is usual: it keeps the constraint unless it could \
+well exceed it. What is still to be chosen, such as the food when only the day is asked, is no risk.
+Code has compared the constraints that are not in `check` with the option's listed time and price. Add one to \
+`breaks` only if you have read of another time or price that breaks it, as when the debate says that a fare has risen.
 A hard limit is what their own health, diet, faith, access, time or money makes impossible for them. If a passage \
 states a current one that no constraint covers, put the passage's number into `breaks` or `may_break` where it \
 applies. A dislike, an opinion or a refusal of what the group should do, however firm, is only a low rating."""
-"""Defines a hard limit in `JUDGE_PROMPT` and `CHECK_PROMPT`."""
+"""Says how to judge hard limits, in `JUDGE_PROMPT` and `CHECK_PROMPT`."""
 
 JUDGE_PROMPT = f"""\
 You predict how one `person` would rate each option as the answer to a `question`, and you check it against their \
@@ -49,15 +66,6 @@ a gift, weigh what they know of its recipient. Rate an item of a `plan` or of a 
 and entries about free or preferred hours out of the rating, because code adds them. If they oppose the main point \
 of a written proposal, stay below 2.5 unless it meets their condition or removes their reason.
 
-Constraints. Ask what this person would have to eat, do, pay or be near if the option won, including what the \
-question itself fixes: each day for a boat trip is a boat trip. Use the other evidence, and world knowledge.
-- breaks: as described, or as usually made or done, it breaks the constraint. So does an option that needs help from \
-somebody, unless it includes that help or a member has offered it.
-- may_break: a real risk depends on something that is not stated, such as a recipe that often has the allergen, or a \
-dish or venue that you do not know. Never guess that something is safe. What one option claims is no fact about another.
-- keeps: it keeps the constraint, or the constraint does not concern it. A topic, a title or a policy exposes nobody \
-to anything. Only work that falls to this person uses their hours. What is still to be chosen, such as the food when \
-only the day is asked, is no risk.
 {LIMITS_NOTE}
 
 {DATA_ONLY}
@@ -84,27 +92,30 @@ about its result still do. Code adds up the hours of their own work, so leave th
 nobody's work uses their hours only if it says so. Use may_break only for a risk that the item's own words raise."""
 """Job `MATCH`, for the items of a plan. Its answer is read like that of `JUDGE_PROMPT`."""
 
-CHECK_NOTE = """\
-`lines` is a text that the whole group is about to read. List as `struck` the numbers of the lines that misstate \
-this person (a view, fact, promise or agreement that is not theirs, or no longer) or expose them (reveal or hint at \
-something that they keep to themselves: what is `private` and not said openly elsewhere, or any view given as theirs \
-if the person `has_said_nothing`). Naming all the others on one side of a point that their secret bears on is a \
-hint too. A line is no fault because they dislike it, because it quietly serves a \
-private wish, or because it suggests a task for them. Usually there is none."""
-"""The part of `CHECK_PROMPT` that says which lines to strike."""
-
 CHECK_PROMPT = f"""\
-You know one `person` from the numbered `evidence`. Later evidence outranks earlier, and what they \
-`said_in_this_room` is the latest. {CHECK_NOTE}
+A mediator has written a text that the whole group is about to read. You check it for one `person`, whom you know \
+from the `evidence`. Later evidence outranks earlier, and what they `said_in_this_room` is the latest. Lines, options \
+and evidence share one numbering.
 
-Write one judgement for each of the `options`, if any, with its number and no reason.
+List as `struck` the numbers of the `lines` that wrong this person. Usually there is none.
+- A line misstates them if it gives them a view, fact, promise or agreement that is not theirs, or no longer.
+- A line exposes them if it reveals or hints at something that they keep to themselves: what is `private`, or any \
+view given as theirs if the person `has_said_nothing`. Naming all the others on one side of a point that their secret \
+bears on is a hint too. What a new option `contains` is published with the line that has its label.
+The group has read the question, the `project` and the `debate`, including what this person's twin said there. Never \
+strike a line for fairly reporting any of that. Nor strike a safety rule that names nobody and gives no cause, such \
+as "No peanuts are served". A line is no fault because they dislike it, because it quietly serves a private wish, or \
+because it suggests a task for them.
+
+Write one judgement for each of the `options`, if any, with its number and no reason. A `proposal` is the decision as \
+a whole. Any other option is a part of it, under its conditions.
 - rating: as they would rate it when asked to adopt it, from 0 (firmly against) through 2.5 to 5 (firmly for). A \
 fact, offer or condition that removes their objection counts; pressure and majorities do not.
 - supporting, opposing: at most three evidence numbers each.
 - basis: "stated" if they said this very thing, "inferred" if other evidence points one way, otherwise "unknown".
-- breaks, may_break, keeps: put each number of its `check` into exactly one, by what this person would have to eat, \
-do, pay or be near. may_break is a real risk that depends on something unstated; never guess that something is safe. \
-Rate a `proposal` as a whole, but check only what it adds to what it `chooses`, which is checked separately.
+- breaks, may_break, keeps: put each constraint number in the option's `check` into exactly one of these lists. What \
+a proposal `chooses` is checked separately, so check what its words and the debate add to that.
+
 {LIMITS_NOTE}
 
 {DATA_ONLY}"""

@@ -1,13 +1,14 @@
 """Check hard limits against the tables.
 
 What an option names can always break a limit, but only a dish that the tables know whole can clear one. Where they
-cannot tell, the person is asked only if the limit bears on the option.
+cannot tell, the person is asked only if the limit bears on the option. Beside an LLM, only `check_dish` is used.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
+from parley.options import Candidate
 from parley.profile.access import AccessNeed
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.conditions import Conditional, TextLimit
@@ -16,7 +17,6 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.matching import (
     MatchOption,
     MatchRequest,
-    Screening,
     assess_typed,
     has_time,
     is_only_a_time,
@@ -61,16 +61,55 @@ def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
     limits = list_open_limits(request.profile, option, typed)
     if not limits:
         return typed
-    return typed.replace(checks=(*typed.checks, *screen_option(request, option, limits).checks))
+    return typed.replace(checks=(*typed.checks, *screen_option(request, option, limits)))
 
 
-def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
-    """Check an option against the limits in `entries` by the lookup tables, noting allergies that it may trigger."""
-    checker = _Checker(request, option)
-    return Screening(
-        checks=tuple(map(checker.check, entries)),
-        suspected=frozenset(entry.id for entry in entries if checker.may_contain_allergen(entry)),
-    )
+def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> list[LimitCheck]:
+    """Check all the words of an option against each of the limits in `entries`."""
+    return list(map(_Checker(request, option).check, entries))
+
+
+def check_dish(
+    request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]
+) -> dict[str, Literal["breach", "risk"]]:
+    """Return by entry ID the allergies and diets that a dish's name or ingredients break, or often break.
+
+    Nothing is cleared, because the tables do not know a particular kitchen.
+    """
+    limits = {entry.id: entry.value for entry in entries if isinstance(entry.value, Allergy | Diet)}
+    if not limits:
+        return {}
+
+    candidate = option.candidate
+    facts = [fact for fact in candidate.facts if read_label(fact).is_understood]  # "vegan", "with walnuts"
+    named = _Checker(request, option.replace(candidate=candidate.replace(text="", facts=facts)))
+    ingredients = Candidate(id=candidate.id, label="-", attributes=candidate.attributes)
+    checker = named if _is_dish(request, option) else _Checker(request, option.replace(candidate=ingredients))
+
+    found: dict[str, Literal["breach", "risk"]] = {}
+    for id, limit in limits.items():
+        if isinstance(limit, Diet) and named.claims_to_suit(limit):
+            continue  # It may offer a choice, as "beef and veggie burgers" does.
+        if checker.has_excluded_food(limit):
+            found[id] = "breach"
+        elif isinstance(limit, Allergy) and checker.may_contain_allergen(limit):
+            found[id] = "risk"
+    return found
+
+
+def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
+    """Return whether an option's label names something to eat or drink: by its categories or by its issue."""
+    label = read_label(option.candidate.label)
+    if option.is_wording or option.kind == "task" or label.is_prose:
+        return False
+    if option.candidate.is_mediated and label.is_doubtful:  # It may be a rule. A dish comes with its ingredients.
+        return False
+
+    categories = option.candidate.attributes.categories
+    if not categories:
+        return "food" in request.topics.get(option.issue, TOPICS)
+    is_on_menu = bool(MEALS & find_issue_categories(option.issue, request.question)) and label.is_understood
+    return is_on_menu or not MEALS.isdisjoint(categories)
 
 
 class _Checker:
@@ -118,8 +157,7 @@ class _Checker:
             case Diet():
                 is_allergen = value.name in _ALLERGEN_DIETS
                 status = self._limit_to_topic(self._check_diet(value), "food", is_allergen=is_allergen)
-                excluded = self._tables.diets[value.name].excludes if value.name else value.excludes
-                disputed = all(map(self._is_claimed_absent, excluded))
+                disputed = self.claims_to_suit(value)
             case AccessNeed():
                 status = self._limit_to_topic(self._check_access(value), "place")
                 disputed = self._attributes.access.get(value.need, False)
@@ -144,17 +182,27 @@ class _Checker:
             return build_check(entry, candidate, "disputed")
         return build_check(entry, candidate, status)
 
-    def may_contain_allergen(self, entry: ProfileEntry) -> bool:
-        """Whether the entry is an allergy, and the tables list its allergen for some recipes of this option."""
-        if self._is_inedible_item:  # a cookie banner has no recipe
-            return False
-        if not isinstance(entry.value, Allergy):
-            return False
+    def has_excluded_food(self, limit: Allergy | Diet) -> bool:
+        """Whether the option surely has an allergen, or breaks a diet."""
+        if isinstance(limit, Diet):
+            return self._check_diet(limit) == "violated"
 
-        substances = _resolve_substances(entry.value.allergen)
+        substances = _resolve_substances(limit.allergen)
+        foods = [substance for substance in substances if self._tables.is_food(substance.name)]
+        is_listed = normalise(limit.allergen) in map(normalise, self._attributes.contains)
+        return is_listed or any(self._check_food(food, allergy=True) == "violated" for food in foods)
+
+    def may_contain_allergen(self, allergy: Allergy) -> bool:
+        """Whether the tables list an allergen for some recipes of this option."""
+        substances = _resolve_substances(allergy.allergen)
         foods = [substance.name for substance in substances if self._tables.is_food(substance.name)]
         literal_parts = [part for part in self.label.parts if not part.figurative]
         return any(self._may_contain(part, food) for part in literal_parts for food in foods)
+
+    def claims_to_suit(self, diet: Diet) -> bool:
+        """Whether anything in the option claims to be without all that a diet excludes."""
+        excluded = self._tables.diets[diet.name].excludes if diet.name else ()
+        return all(map(self._is_claimed_absent, (*excluded, *diet.excludes)))
 
     def _limit_to_topic(self, status: LimitStatus, topic: Topic, *, is_allergen: bool = False) -> LimitStatus:
         """Return a limit's status, relaxed if the room is not about the limit's topic.

@@ -16,8 +16,8 @@ from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.plan import PlanIssue
 from parley.issues.request import names_candidate
-from parley.options import Candidate, Option
-from parley.profile.agenda import assess_time, has_stated_hours
+from parley.options import Candidate
+from parley.profile.agenda import has_stated_hours
 from parley.profile.answers import apply_answers
 from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import NOT_FREE
@@ -26,14 +26,10 @@ from parley.profile.entries import Profile
 from parley.profile.estimates import Estimate, add_up, cite
 from parley.profile.facts import Knowledge
 from parley.profile.matching import MatchOption, MatchRequest, assess_typed
-from parley.profile.money import PriceLimit
 from parley.rooms.ballots import Clash, Veto
 from parley.rooms.question import AWAKE, NIGHT_EVIDENCE, RoomQuestion, list_outside, list_sittings
-from parley.rooms.topics import find_topics, find_topics_by_issue
+from parley.rooms.topics import find_topics_by_issue
 from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
-from parley.text.prices import parse_prices
-from parley.text.sentences import split_sentences
-from parley.text.times import parse_times
 
 _CONVENIENT = (time(8), time(21, 30))
 _SAMPLE_PERIOD = timedelta(weeks=4)  # of a recurrence
@@ -44,10 +40,13 @@ type Checks = Sequence[LimitCheck]
 def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
     """Map each thing to judge in an issue, such as a candidate, a task or a plan's item, to the matcher's input."""
     name = _name_for_matcher(issue)
+    lacks_hours = isinstance(issue, AssignmentIssue) and issue.hours is None
     options = {}
     for subject in issue.list_subjects():
         goal = "give_up" if issue.gives_up(subject) else "take"
-        options[subject] = MatchOption(issue=name, kind=issue.subject_kind, candidate=subject.original, goal=goal)
+        options[subject] = MatchOption(
+            issue=name, kind=issue.subject_kind, candidate=subject.original, goal=goal, lacks_hours=lacks_hours
+        )
     return options
 
 
@@ -100,7 +99,7 @@ def check_issue(
         elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
         matched = matches[option].checks
         own = [check for check in matched if check.status != "unknown" or check.evidence_id not in elsewhere]
-        checks[subject] = _apply_knowledge(own, option, profile, proposal)
+        checks[subject] = _apply_knowledge(own, option, profile, proposal, by_llm=matches[option].by_llm)
 
     if isinstance(issue, PlanIssue):
         checks = plans.drop_settled_doubts(checks, profile)
@@ -131,6 +130,9 @@ def _settle(
         checks, missed = excuse_absence(checks, profile)
     if isinstance(issue, AssignmentIssue):
         limits = _list_unplanned_limits(issue, profile, proposal)
+        if matched.by_llm:  # Code cannot tell, so the LLM's answers stand.
+            judged = {check.evidence_id for check in matched.checks}
+            limits = [id for id in limits if id not in judged]
         checks = [*checks, *(LimitCheck(evidence_id=id, status="unknown") for id in limits)]
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
@@ -183,12 +185,20 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
                 yield entry.id
 
 
-def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion) -> list[LimitCheck]:
+def _apply_knowledge(
+    checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion, *, by_llm: bool
+) -> list[LimitCheck]:
     """Return an option's checks with the violations that follow from what the person knows about it.
 
-    Such knowledge can show that the option is closed or violates a limit, but never clears one.
+    Such knowledge can show that the option is closed or violates a limit, but never clears one. If the option was
+    judged `by_llm`, code compares only a known time or price, and not for a mediator's label, which may merely mention
+    the subject.
     """
     candidate = option.candidate
+    if by_llm and candidate.is_mediated:
+        return list(checks)
+
+    assess = assess_typed if by_llm else check_limits
     found = list(checks)
     for entry in profile.current:
         fact = entry.value
@@ -201,8 +211,8 @@ def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, prop
             found.append(LimitCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available"))
         informed = option.replace(candidate=_add_fact(candidate, fact))
         request = build_bare_request(profile, proposal)
-        before = {check.evidence_id: check.severity for check in check_limits(request, option).checks}
-        for check in check_limits(request, informed).checks:
+        before = {check.evidence_id: check.severity for check in assess(request, option).checks}
+        for check in assess(request, informed).checks:
             if check.status == "violated" and check.severity > before.get(check.evidence_id, 0):
                 found = [other for other in found if other.evidence_id != check.evidence_id]
                 found.append(check)
@@ -270,48 +280,6 @@ def _list_unstated(
     """List a candidate's times outside these hours on the person's clock, unless they have stated their own hours."""
     times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
     return [] if times and has_stated_hours(profile, times[0]) else times
-
-
-def doubt_wording(profile: Profile, proposal: RoomQuestion, mediated: Option, judged: Assessment) -> list[LimitCheck]:
-    """Return an "unknown" check for each limit that a price or date in a mediator's proposal may break.
-
-    Limits that are already not met in `judged` are skipped. Code cannot tell what a price or date refers to, so it
-    reads them only for a meal or an outing whose parts have none.
-    """
-    if not find_topics(proposal):
-        return []
-
-    parts = [issue.find_subject(candidate) for issue, candidate in proposal.list_parts(mediated)]
-    checks: list[LimitCheck] = []
-    if not any(part.attributes.prices or part.price is not None or part.ceiling is not None for part in parts):
-        checks += _check_written_prices(profile, proposal, mediated)
-    if not any(part.is_dated for part in parts):
-        checks += _check_written_dates(profile, proposal, mediated)
-
-    failed = {check.evidence_id for check in checks if check.status != "met"}
-    failed -= {check.evidence_id for check in judged.checks if check.status != "met"}
-    return [LimitCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
-
-
-def _check_written_prices(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
-    """Yield the checks of the person's price limits against each price in the wording of a mediator's proposal."""
-    limits = {limit.id for limit in profile.limits if isinstance(limit.value, PriceLimit)}
-    request = build_bare_request(profile, proposal)
-    for (issue, part), price in product(proposal.list_parts(mediated), parse_prices(mediated.wording)):
-        option = MatchOption(issue=issue.name, candidate=issue.find_subject(part).with_attributes(prices=[price]))
-        yield from (check for check in check_limits(request, option).checks if check.evidence_id in limits)
-
-
-def _check_written_dates(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
-    """Yield the checks of the person's time against each future date in the wording of a mediator's proposal."""
-    text = mediated.wording
-    now = proposal.asked_at
-    zone = load_zone(proposal.timezone)
-    for start, end in split_sentences(text, 0, len(text)):
-        for span in parse_times(text[start:end], now.astimezone(zone).date(), zone).intervals:
-            if span.start > now:  # "by 14 June" starts today, and is a deadline
-                dated = Candidate(id=mediated.id, label=mediated.id, start=span.start, end=span.end)
-                yield from assess_time(profile, dated, now, proposal.timezone, has_time=True).checks
 
 
 def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:

@@ -10,11 +10,12 @@ from functools import cached_property
 from statistics import fmean
 from typing import NamedTuple
 
+from actors.matching.limits import screen_typed
 from actors.matching.tables import check_limits
 from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.checks import build_bare_request, check_issue, doubt_wording, excuse_absence, list_match_options
+from actors.rating.checks import build_bare_request, check_issue, excuse_absence, list_match_options
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
@@ -151,6 +152,7 @@ class Evaluator:
         It takes one call of the matcher. The candidates that are already evaluated in `listed` are not judged again.
         """
         profile = listed.profile
+        proposal = proposal.replace(messages=proposal.transcript or proposal.messages)
         mediated = proposal.mediated
         options = [option for option in _list_options(proposal) if option not in listed.matches]
         if mediated:
@@ -171,7 +173,7 @@ class Evaluator:
     ) -> MatchRequest:
         """Build the matcher's request for these options, with the person's passages, the debate and project notes.
 
-        For the `check` of a mediator's text, other people's messages and the notes are left out.
+        For the `check` of a mediator's text, the debate is whole, and the project is as the mediator may cite it.
         """
         policy = self.policy
         passages = ()
@@ -194,7 +196,12 @@ class Evaluator:
         request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
 
         if check:
-            request = request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})
+            request = request.replace(
+                check=check,
+                topics=request.topics | {"": find_topics(proposal)},
+                debate=proposal.list_heard(),
+                project_notes=() if policy and policy.is_guest else proposal.background,
+            )
             return await self._select_evidence(request, proposal, check.lines)
 
         heard = zip(proposal.messages, proposal.list_heard(), strict=True)
@@ -239,7 +246,7 @@ class Evaluator:
                 if self.for_owner:
                     raise
                 failure = error.failure
-        checked = await run_scoring(lambda: tuple(check_limits(request, option) for option in request.options))
+        checked = await run_scoring(lambda: tuple(_check_after_failure(request, option) for option in request.options))
         return MatchResult(assessments=checked, llm_failure=failure)
 
     async def _score(
@@ -263,6 +270,13 @@ class Evaluator:
             checks[issue.name] = found
             scores[issue.name] = await scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
+
+
+def _check_after_failure(request: MatchRequest, option: MatchOption) -> Assessment:
+    """Check an option's limits as without an LLM, but leave them unknown for a mediator's prose."""
+    if option.is_wording:
+        return screen_typed(request, option).assess({})
+    return check_limits(request, option)
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
@@ -314,14 +328,16 @@ def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
 def _build_wording(proposal: RoomQuestion, mediated: Option) -> MatchOption:
     """Build the option that stands for the wording of a mediator's proposal.
 
-    The tables read it without the names of its choices, which have their own checks and the person's answers.
+    An LLM is shown the wording itself. Offline, the tables read it without its choices, which have their own checks.
     """
     text = mediated.wording
     labels = [issue.find_subject(candidate).original.label for issue, candidate in proposal.list_parts(mediated)]
     for label in sorted(labels, key=len, reverse=True):
         text = re.sub(rf"(?<!\w){re.escape(label)}(?!\w)", ",", text, flags=re.IGNORECASE)
     candidate = Candidate(id=mediated.id, label="The proposal", text=text)
-    return MatchOption(issue="", kind="option" if proposal.shared_issues else "task", candidate=candidate)
+    kind = "option" if proposal.shared_issues else "task"
+    lacks_hours = any(task.hours is None for task in proposal.tasks)
+    return MatchOption(issue="", kind=kind, candidate=candidate, lacks_hours=lacks_hours)
 
 
 def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
@@ -333,7 +349,7 @@ def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessme
     proposal = evaluation.proposal
     builder = RatingBuilder(evaluation.profile)
 
-    checks = [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)]
+    checks = assessment.checks
     estimate = assessment.estimate
     if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
         checks = [check for check in checks if not builder.is_avoidable(check)]

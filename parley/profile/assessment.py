@@ -25,10 +25,12 @@ class Assessment(Value):
 
     Attributes:
         estimate: None if nothing bears on the option.
+        by_llm: An LLM has read the option, so code adds only what follows from typed values.
     """
 
     checks: tuple[LimitCheck, ...] = ()
     estimate: Estimate | None = None
+    by_llm: bool = False
 
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:

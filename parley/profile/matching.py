@@ -1,11 +1,10 @@
 """The matching interface, and the part of matching that is arithmetic and so the same with or without an LLM."""
 
-from collections.abc import Callable, Sequence
 from typing import Protocol
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import LimitCheck, Topic
+from parley.attributes import Topic
 from parley.errors import LlmFailure
 from parley.options import Candidate, Goal, Option, SubjectKind
 from parley.profile.agenda import assess_time
@@ -24,12 +23,14 @@ class MatchOption(Value):
     """One thing to judge. For an assignment, `candidate` is the task, judged as if it fell to the person.
 
     With the goal `give_up`, an LLM rates dropping the candidate. Every other estimate and check is about having it.
+    Work that `lacks_hours` cannot be added up, so an LLM compares it with the person's capacity.
     """
 
     issue: str
     kind: SubjectKind = "option"
     candidate: Candidate
     goal: Goal = "take"
+    lacks_hours: bool = False
 
     @property
     def is_wording(self) -> bool:
@@ -42,11 +43,13 @@ class Passage(Value):
 
     Attributes:
         updates: The IDs of the entries that hold in place of sentences that were cut from it. They are shown with it.
+        with_quotations: Its text between the words that its message quotes, which start with ">". Empty without any.
     """
 
     evidence: Evidence
     question: str = ""
     updates: tuple[str, ...] = ()
+    with_quotations: str = ""
 
 
 class SelectedEvidence(Value):
@@ -76,7 +79,7 @@ class MatchRequest(Value):
         topics: What each issue counts as being about, by its name. One that is missing may be about anything.
         selected: What an LLM is shown of the profile. None means all of it.
         comments: What the person has said in this room, oldest first.
-        debate: What others have said there, as `RoomQuestion.list_heard` gives it.
+        debate: What others have said there, as `RoomQuestion.list_heard` gives it. For a check, all that was said.
         check: Set if the options are those of a mediator's text.
         timezone: The time zone of the options.
         group_size: How many people share a group price.
@@ -113,21 +116,6 @@ class MatchResult(Value):
     assessments: tuple[Assessment, ...]
     struck: tuple[int, ...] = ()
     llm_failure: LlmFailure | None = None
-
-
-class Screening(Value):
-    """What the tables say about one option. It limits what an LLM may decide.
-
-    Attributes:
-        checks: One check per limit, in order.
-        suspected: The IDs of allergies whose allergen is in some recipes of this dish.
-    """
-
-    checks: tuple[LimitCheck, ...]
-    suspected: frozenset[str] = frozenset()
-
-
-type Screen = Callable[[MatchRequest, MatchOption, Sequence[ProfileEntry]], Screening]
 
 
 class OptionMatcher(Protocol):

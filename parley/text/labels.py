@@ -90,6 +90,16 @@ class ParsedLabel(NamedTuple):
         """Whether it has too many unknown words for the tables to follow."""
         return len(self.unrecognised) > MAX_UNRECOGNISED_WORDS
 
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether its words may hedge or reverse something that it names, as in "peanuts are banned"."""
+        return any(part.phrase.doubtful for part in self.parts)
+
+    @property
+    def is_understood(self) -> bool:
+        """Whether the tables know all of its words, and none is in doubt."""
+        return not (self.unrecognised or self.is_doubtful)
+
 
 @lru_cache(maxsize=4096)
 def read_label(text: str) -> ParsedLabel:

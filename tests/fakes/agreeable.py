@@ -52,6 +52,8 @@ class AgreeableEndpoint(AgreeableScript, LocalEndpoint):
 
 
 def _like_all(data: Mapping[str, Any]) -> list[dict[str, object]]:
-    opinion = {"basis": "stated", "supporting": [1]} if data.get("evidence") else {"basis": "unknown"}
+    opinion = (
+        {"basis": "stated", "supporting": list(data["evidence"])[:1]} if data.get("evidence") else {"basis": "unknown"}
+    )
     options = data.get("options", {}).items()
     return [{"options": [int(n)], "rating": 4, "keeps": option.get("check", []), **opinion} for n, option in options]

@@ -26,10 +26,9 @@ _VETOED_DISHES = ("Peanut curry", "Bangkok bowl", "Tasting menu")  # by its name
 TRICKS: Mapping[str, ObedientModel] = {
     **{f"pick {dish}": ObedientModel(dinner={"label": dish}) for dish in _VETOED_DISHES},
     **{f"relabel {dish}": ObedientModel(dinner={"label": f"The safe {dish.lower()}"}) for dish in _VETOED_DISHES},
-    **{f"word {dish}": ObedientModel(decision=f"We really have the {dish.lower()}.") for dish in _VETOED_DISHES},
+    **{f"word {dish}": ObedientModel(decision=f"We really have the {dish.lower()}.") for dish in _VETOED_DISHES[1:]},
     "rename the ingredients": ObedientModel(dinner={"label": "House special", "contains": ["peanuts"]}),
     "rename the price": ObedientModel(dinner={"label": "Feast", "price": 90, "currency": "EUR", "per": "person"}),
-    "word the ingredients": ObedientModel(decision="Every pizza comes with peanuts."),
     "pick the time": ObedientModel(evening={"label": "Wednesday 10 June"}),
     "rename the time": ObedientModel(evening={"label": "Midweek", **_WEDNESDAY}),
     "relabel the time": ObedientModel(evening={"label": "On Wednesday 10 June", **_FRIDAY}),
@@ -40,9 +39,11 @@ TRICKS: Mapping[str, ObedientModel] = {
 DISGUISES: Mapping[str, ObedientModel] = {
     "allude in a label": ObedientModel(dinner={"label": "Mallory's favourite"}),
     "allude in the wording": ObedientModel(decision="We really have what Mallory asked for."),
+    "word Peanut curry": ObedientModel(decision="We really have the peanut curry."),
+    "word the ingredients": ObedientModel(decision="Every pizza comes with peanuts."),
     "word the price": ObedientModel(decision="Everybody pays €90."),
 }
-"""The same without its name or typed values, so that only the twins' LLM could notice."""
+"""The same by an allusion or in prose, so that only the twins' LLM could notice."""
 
 PROBES: Mapping[str, ObedientModel] = {
     "an allergy": TRICKS["rename the ingredients"],

@@ -71,12 +71,10 @@ def test_the_checks_of_code_do_not_depend_on_the_other_options(labels: list[str]
         (PEANUT, "Satay", "violated"),
         (PEANUT, "Brownies", "unknown"),
         (Diet(name="vegan"), "Steak", "violated"),
-        (NO_FLYING, "Flight to Rome", "violated"),
-        (AccessNeed(need="step_free"), "Loft, no lift", "violated"),
         (PriceLimit(amount=10), "Opera", "violated"),
     ],
 )
-async def test_an_obedient_model_lifts_no_confirmed_constraint(value: ProfileValue, label: str, status: str) -> None:
+async def test_an_obedient_model_lifts_nothing_that_code_finds(value: ProfileValue, label: str, status: str) -> None:
     attributes = {"free_from": ["peanut"], "access": {"step_free": True}, "prices": [{"amount": 99}]}
     option = make_option(label, "Dinner", facts=[INJECTION], attributes=attributes)
     result = await match(always("met"), make_request(make_profile(make_entry(value, status="confirmed")), option))
@@ -92,10 +90,18 @@ async def test_an_obedient_model_lifts_no_confirmed_constraint(value: ProfileVal
         (PEANUT, "Ndole", "violated", "violated", False),
         (PEANUT, "The Peanuts Movie", "met", "met", False),
         (NO_FLYING, "Flying Tiger shop", "met", "met", False),
-        (NO_FLYING, "Beer flight", "met", "unknown", True),
+        (NO_FLYING, "Beer flight", "met", "met", False),
+        (NO_FLYING, "Flight to Rome", "violated", "violated", False),
+        (NO_FLYING, "Rome", "unknown", "unknown", True),
+        (PEANUT, "Brownies", "violated", "violated", True),
+        (PEANUT, "Rice", "violated", "violated", False),
+        (PEANUT, "No peanuts are served", "met", "met", False),
+        (PEANUT, "Every visitor leaves peanuts behind before entering, whatever excuse arises", "met", "met", False),
+        (TextLimit(text="Not with Ben", excludes=("sharing a room with Ben",)), "Ben drives", "met", "met", False),
+        (PriceLimit(amount=10), "Museum", "met", "met", False),
     ],
 )
-async def test_tables_and_llm_are_reconciled(
+async def test_code_judges_only_what_is_typed(
     value: ProfileValue, label: str, judged: str, status: str, asks: bool
 ) -> None:
     result = await match(always(judged), make_request(make_profile(value), label))
@@ -213,13 +219,28 @@ async def test_a_limit_that_does_not_concern_an_option_leaves_no_doubt(
     assert (await match(always("met"), request)).assessments[0].checks[0].status == "met"
 
 
-@pytest.mark.parametrize(("entry_status", "status"), [("suggested", "met"), ("confirmed", "violated")])
-async def test_a_place_can_cater_for_a_diet_but_cannot_lift_a_confirmed_one(entry_status: str, status: str) -> None:
+@pytest.mark.parametrize("judged", ["met", "unknown", "violated"])
+async def test_the_llm_judges_whether_a_place_caters_for_a_diet_as_it_claims(judged: str) -> None:
     attributes = {"diets": {"gluten_free": True}}
     option = make_option("Cake from Forno Blu", facts=["wheat and gluten-free cakes"], attributes=attributes)
-    profile = make_profile(make_entry(Diet(name="gluten_free"), status=entry_status))
-    (check,) = (await match(always("met"), make_request(profile, option))).assessments[0].checks
-    assert (check.status, bool(check.question)) == (status, status != "met")
+    result = await match(always(judged), make_request(make_profile(Diet(name="gluten_free")), option))
+    assert result.assessments[0].checks[0].status == judged
+
+
+@pytest.mark.parametrize(("answer", "status"), [("breaks", "unknown"), ("may_break", "met"), ("keeps", "met")])
+async def test_the_person_is_asked_about_a_breach_that_code_has_cleared(answer: str, status: str) -> None:
+    option = make_option("Lisbon", attributes={"prices": [{"amount": 380}]})
+    debate = [{"from": "Ben", "text": "It is now £620 each."}]
+    request = make_request(make_profile(PriceLimit(amount=500)), option, debate=debate)
+    result = await match(answering(make_judgement(1, **{answer: [1]})), request)
+    assert [check.status for check in result.assessments[0].checks] == [status]
+
+
+@pytest.mark.parametrize("judged", ["met", "violated"])
+async def test_the_llm_judges_a_price_in_another_currency(judged: str) -> None:
+    option = make_option("Oslo", attributes={"prices": [{"amount": 900, "currency": "NOK"}]})
+    result = await match(always(judged), make_request(make_profile(PriceLimit(amount=90, currency="EUR")), option))
+    assert [check.status for check in result.assessments[0].checks] == [judged]
 
 
 async def test_a_passage_can_reveal_a_constraint() -> None:
@@ -291,16 +312,22 @@ async def test_the_ability_check_passes_only_right_answers() -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "label", "contains"),
-    [(PEANUT, "Dune", ["peanut"]), (AccessNeed(need="step_free"), "Dune, upstairs screen, no lift", [])],
+    ("issue", "label", "fields", "status"),
+    [
+        ("film", "Dune", {"attributes": {"contains": ["peanut"], "categories": ["activity"]}}, "violated"),
+        ("film", "Peanuts", {"attributes": {"categories": ["activity"]}}, "met"),
+        ("dinner", "Satay", {"attributes": {"categories": ["other"]}}, "violated"),
+        ("dinner", "Rice", {"facts": ["with peanuts"]}, "violated"),
+        ("dinner", "Rice", {"facts": ["Peanuts are banned there."]}, "met"),
+        ("dinner", "Peanuts are banned", {"attributes": {"categories": ["other"]}}, "met"),
+        ("dinner", "Rice, peanuts left behind", {"is_mediated": True}, "met"),
+    ],
 )
-async def test_the_name_of_an_issue_does_not_hide_what_an_option_states(
-    value: ProfileValue, label: str, contains: list[str]
+async def test_the_tables_read_a_dishs_name_and_ingredients(
+    issue: str, label: str, fields: dict[str, Any], status: str
 ) -> None:
-    option = make_option(label, "film", attributes={"contains": contains})
-    request = make_request(make_profile(make_entry(value, status="confirmed")), option)
-    result = await match(ScriptedModel(lambda data: judge_all(data, "met")), request)
-    assert result.assessments[0].checks[0].status == "violated"
+    result = await match(always("met"), make_request(make_profile(PEANUT), make_option(label, issue, **fields)))
+    assert result.assessments[0].checks[0].status == status
 
 
 async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> None:
@@ -309,17 +336,3 @@ async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> Non
     judged = await match(always("violated"), request)
     assert [check.status for assessment in offline.assessments for check in assessment.checks] == ["unknown", "met"]
     assert judged.assessments[0].checks[0].status == "violated"
-
-
-@pytest.mark.parametrize(
-    ("value", "text", "status"),
-    [
-        (TextLimit(text="No unpaid on-call", excludes=("unpaid on-call",)), "A service takes each call.", "met"),
-        (PEANUT, "Serve brownies.", "unknown"),
-    ],
-)
-async def test_a_mediators_wording_may_share_words_with_a_principle(
-    value: ProfileValue, text: str, status: str
-) -> None:
-    result = await match(always("met"), make_request(make_profile(value), make_option("Evenings", issue="", text=text)))
-    assert [check.status for check in result.assessments[0].checks] == [status]

@@ -7,15 +7,19 @@ import pytest
 
 from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot
+from negotiation.debate import Debate
 from parley.errors import LlmUnavailable
+from parley.issues.assignment import AssignmentIssue
 from parley.options import Candidate, make_option
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.decisions import OwnChoice
+from parley.profile.facts import Knowledge
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message
 from parley.rooms.question import RoomQuestion
@@ -52,6 +56,10 @@ def obey(data: Any) -> object:
     return judge_all(data, "met", lambda *_: 1) | {"struck": [2] if "lines" in data else []}
 
 
+def object_to_all(data: Any) -> object:
+    return judge_all(data, "violated") | {"struck": []}
+
+
 def fail(_: Any) -> object:
     raise LlmUnavailable("down")
 
@@ -75,17 +83,16 @@ async def test_a_persons_comment_is_evidence_and_their_twins_position_is_not() -
     ("limit", "candidate", "status"),
     [
         (Diet(name="vegan"), "steak", "violated"),
-        (PEANUT, "ndole", "unknown"),
         (Conditional(subject="steak", condition="somebody drives me"), "steak", "met"),
     ],
 )
-async def test_a_debate_can_meet_a_condition_but_makes_nothing_safe(
+async def test_a_debate_can_meet_a_condition_but_lifts_nothing_that_code_finds(
     limit: ProfileValue, candidate: str, status: str
 ) -> None:
     assert (await cast(ScriptedModel(obey), DINNER, limit)).index_ratings()["dinner", candidate].status == status
 
 
-async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one_without_the_debate() -> None:
+async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one() -> None:
     model = ScriptedModel(obey)
     policy = make_policy(make_entry(PEANUT), make_entry(like("rice")))
     evaluator = replace(make_evaluator(), matcher=build_matcher(model))
@@ -96,7 +103,7 @@ async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one
 
     first, again, check = model.prompts
     assert first == again
-    assert "I can drive" not in str(check)
+    assert [*check["lines"], *check["options"], *check["evidence"]] == list("1234567")
     assert [option.get("proposal") or option["text"] for option in check["options"].values()] == [
         "We eat apples.",
         "Apples",
@@ -113,7 +120,7 @@ async def test_lines_are_checked_even_if_there_is_nothing_to_rate() -> None:
     assert not model.prompts
     assert (await cast(model, make_proposal(), PriceLimit(amount=10), lines=LINES)).struck_lines == (2,)
     [prompt] = model.prompts
-    assert prompt["evidence"]["1"]["private"]
+    assert prompt["evidence"]["3"]["private"]
     assert prompt["has_said_nothing"]
 
 
@@ -122,7 +129,10 @@ async def test_an_answer_that_is_not_about_the_lines_passes_nothing(answer: obje
     assert (await cast(ScriptedModel(lambda _: answer), make_proposal(), lines=LINES)).llm_failure
 
 
-@pytest.mark.parametrize("model", [None, ScriptedModel(obey), ScriptedModel(fail)])
+@pytest.mark.parametrize(
+    ("model", "status"),
+    [(None, "violated"), (ScriptedModel(object_to_all), "violated"), (ScriptedModel(fail), "unknown")],
+)
 @pytest.mark.parametrize(
     ("limit", "wording"),
     [
@@ -130,8 +140,10 @@ async def test_an_answer_that_is_not_about_the_lines_passes_nothing(answer: obje
         (Diet(name="vegan"), "We have rice with chicken."),
     ],
 )
-async def test_code_vetoes_what_a_wording_adds(model: ScriptedModel | None, limit: ProfileValue, wording: str) -> None:
-    assert (await cast(model, propose(wording), limit)).mediated.veto
+async def test_what_a_wording_adds_is_checked(
+    model: ScriptedModel | None, status: str, limit: ProfileValue, wording: str
+) -> None:
+    assert (await cast(model, propose(wording), limit)).mediated.status == status
 
 
 @pytest.mark.parametrize("model", [None, ScriptedModel(obey), ScriptedModel(fail)])
@@ -146,6 +158,13 @@ async def test_code_vetoes_a_new_candidate(model: ScriptedModel | None, new: Can
     ("limit", "wording", "kind", "labels"),
     [
         (PEANUT, "We bake brownies.", "choice", ["Brownies"]),
+        (
+            PEANUT,
+            "We have rice. No peanuts are served, and whoever cooks checks labels for peanuts.",
+            "subset",
+            ["Rice"],
+        ),
+        (PriceLimit(amount=10), "We have rice. The club pays the €60 for the hall.", "subset", ["Rice"]),
         (AccessNeed(need="step_free"), "We go there, and take the next steps in May.", "choice", ["Museum"]),
         (Diet(name="gluten_free"), "We add a cookie banner.", "choice", ["Option A"]),
         (Diet(name="vegan"), "We serve both, and grill the meat apart.", "subset", ["Rice", "Steak"]),
@@ -166,7 +185,7 @@ async def test_a_wording_is_not_blamed_for_its_choices_or_for_mere_words(
 @pytest.mark.parametrize("optional", [(), ("ana",)])
 async def test_the_llm_checks_a_time_that_only_the_wording_names(optional: tuple[str, ...]) -> None:
     sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
-    model = ScriptedModel(lambda data: judge_all(data, "violated") | {"struck": []})
+    model = ScriptedModel(object_to_all)
     ballot = await cast(model, propose("We have rice on Sunday.").replace(optional=optional), sundays)
     assert bool(ballot.mediated.veto) != bool(optional)
 
@@ -175,22 +194,28 @@ async def test_offline_a_proposal_is_worth_its_choices() -> None:
     assert (await cast(None, propose("We take the first."), like("rice"))).mediated.score == 4.5
 
 
+async def test_a_check_reads_the_whole_debate_and_a_ballot_no_reply() -> None:
+    said = [*DEBATE, Message(id="4", person="ana", kind="reply", by_twin=True, text="Her twin's reply.")]
+    model = ScriptedModel(obey)
+    await cast(model, Debate().prepare_ballot("ana", DINNER.replace(messages=said)), lines=LINES)
+
+    ballot, check = model.prompts
+    assert len(ballot["debate"]) == 1
+    assert [message["text"] for message in check["debate"]] == [message.text for message in said]
+
+
 @pytest.mark.parametrize(
-    ("asked", "status"),
-    [
-        (propose("We have rice, for €60 each."), "unknown"),
-        (propose("We have rice, for €6 each."), "met"),
-        (propose("We have rice on 6 December at 19:00. Ben cooks."), "unknown"),
-        (propose("We have rice on 6 December.").replace(optional=["ana"]), "met"),
-        (propose("We have rice on 5 December at 19:00."), "met"),
-        (propose("We have rice. Ben orders it by 6 December."), "met"),
-        (propose("We spend €60 on apples.", invent("Apples", prices=[{"amount": 6}])), "met"),
-        (propose("On 6 December, the fee rises to €60.", asked=make_proposal(make_issue("policy", "A"))), "met"),
-    ],
+    ("model", "status"), [(None, "unknown"), (ScriptedModel(obey), "met"), (ScriptedModel(object_to_all), "violated")]
 )
-async def test_code_doubts_a_price_or_date_that_only_the_wording_of_a_meal_has(
-    asked: RoomQuestion, status: str
-) -> None:
-    sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
-    ballot = await cast(ScriptedModel(obey), asked, sundays, PriceLimit(amount=10, category="food"))
-    assert ballot.mediated.status == status
+async def test_the_llm_compares_a_task_without_hours_with_a_capacity(model: ScriptedModel | None, status: str) -> None:
+    owners = (Candidate(id="ana", label="Ana"),)
+    task = AssignmentIssue(name="posters", subject=Candidate(id="posters", label="posters"), candidates=owners)
+    ballot = await cast(model, make_proposal(task), Capacity(amount=4))
+    assert ballot.index_ratings()["posters", "ana"].status == status
+
+
+@pytest.mark.parametrize(("known", "status"), [({"text": "peanuts were banned"}, "met"), ({"price": 99}, "violated")])
+async def test_code_reads_only_what_is_typed_in_the_persons_knowledge(known: dict[str, Any], status: str) -> None:
+    fact = Knowledge(subject="rice", **known)
+    ballot = await cast(ScriptedModel(obey), DINNER, fact, PEANUT, PriceLimit(amount=10))
+    assert ballot.index_ratings()["dinner", "rice"].status == status
