@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from math import ceil
 from typing import NamedTuple
 
-from actors.matching.prompts import MIXED_PASSAGE_NOTE
+from actors.matching.prompts import MIXED_PASSAGE_NOTE, QUOTING_PASSAGE_NOTE
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.ports import ChatMessage
@@ -196,13 +196,14 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
 
     for passage in request.passages:
         evidence = passage.evidence
-        if evidence.quote in quoted and not passage.question:
+        if evidence.quote in quoted and not (passage.question or passage.with_quotations):
             continue
 
         no_longer_true = sorted(quote for quote in outdated if quote in evidence.quote)
         fields = {
             "in_reply_to": passage.question[-MAX_TEXT_CHARS:],
-            "passage": evidence.quote[:MAX_TEXT_CHARS],
+            "passage": (passage.with_quotations or evidence.quote)[:MAX_TEXT_CHARS],
+            "note": QUOTING_PASSAGE_NOTE if passage.with_quotations else "",
             "caution": MIXED_PASSAGE_NOTE if evidence.whose == "unknown" else "",
             "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),
             "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from datetime import datetime
 from itertools import batched, islice
 from math import ceil
+from textwrap import shorten
 from typing import Literal
 
 from actors.profile.fold import ProfileFold
@@ -30,7 +31,9 @@ log = logging.getLogger(__name__)
 MAX_PASSAGES = 32
 MAX_CHARS = 7_000
 MAX_SEARCHES = 8
+_MAX_QUOTATION_CHARS = 400
 
+type _Part = tuple[str, int]  # a journal ID, and the number of a memory within that event
 type LoadNamespace = Callable[[], Awaitable[Namespace]]
 type Use = Literal["advice", "ballot", "value_summary"]
 """A `ballot` reads no message that is unread or withheld. The `value_summary` reads nothing private either."""
@@ -90,16 +93,44 @@ async def retrieve_passages(
 
     passages: list[Passage] = []
     size = 0
-    for memory in islice(filter(visible.is_own, memories), max_passages):
+    own = list(islice(filter(visible.is_own, memories), max_passages))
+    quotations = {} if use == "value_summary" else _find_quotations(own, namespace, visible)
+    for memory in own:
         quote = visible.read(memory) if size < max_chars else ""
         updates = visible.list_updates(memory) if quote else ()
         if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else ""
             evidence = cite_memory(memory).replace(quote=quote)
-            passages.append(Passage(evidence=evidence, question=question, updates=updates))
-            size += len(quote) + len(question)
+            quoting = _add_quotations(quote, memory, quotations)
+            passages.append(Passage(evidence=evidence, question=question, updates=updates, with_quotations=quoting))
+            size += len(quoting or quote) + len(question)
     return tuple(passages)
+
+
+def _find_quotations(own: Sequence[Memory], namespace: Namespace, visible: "_VisibleText") -> dict[_Part, str]:
+    """Return what the messages among the person's `own` memories quote from others, each as one line after ">"."""
+    messages = {memory.metadata["journal_id"] for memory in own if memory.metadata["domain"] != "passage"}
+    quotations: dict[_Part, str] = {}
+    for memory in namespace.known.values():
+        data = memory.metadata
+        is_quoted = data["journal_id"] in messages and data.get("whose") == "other"
+        if is_quoted and visible.is_searchable(memory) and (text := visible.read(memory)):
+            line = shorten(text.lstrip("> "), _MAX_QUOTATION_CHARS, placeholder="…")
+            quotations[data["journal_id"], data.get("part", 0)] = f"> {line}"
+    return quotations
+
+
+def _add_quotations(text: str, memory: Memory, quotations: Mapping[_Part, str]) -> str:
+    """Return a memory's `text` between the quotations next to it, or "" if there is none.
+
+    A message is stored in parts by author, and "So do I" means nothing alone.
+    """
+    message = memory.metadata["journal_id"]
+    part = memory.metadata.get("part", 0)
+    before = quotations.get((message, part - 1), "")
+    after = quotations.get((message, part + 1), "")
+    return f"{before}\n{text}\n{after}".strip() if before or after else ""
 
 
 async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:

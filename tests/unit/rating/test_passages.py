@@ -18,7 +18,7 @@ from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_profile_event, build_stored_event
 from scenarios.volatile_twin import Discard
-from tests.profiles import NOW, make_entry
+from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import make_request
 from tests.unit.rating.fixtures import like
 
@@ -128,6 +128,17 @@ async def test_a_reply_comes_with_its_question_unless_that_is_private(private: b
     asked = make_memory("Kayaking?", **chat, journal_id="1", start=0, source="context", whose="other", private=private)
     [passage] = await retrieve([asked, make_memory("Never again.", **chat, journal_id="2", start=20, sender="ana")])
     assert (passage.question, passage.evidence.quote) == (question, "Never again.")
+
+
+@pytest.mark.parametrize(
+    ("events", "shown"),
+    [([], f"> {KAYAK}\nSame here."), ([retract(silenced=[fingerprint_sentence(KAYAK)])], "Same here.")],
+)
+async def test_a_message_comes_with_what_it_quotes_unless_that_is_forgotten(events: list[NewEvent], shown: str) -> None:
+    quoted = make_memory(f"> {KAYAK}", domain="message", part=0, whose="other")
+    passages = await retrieve([quoted, make_memory("Same here.", domain="message", part=1)], *events, use="ballot")
+    [source] = present_evidence(make_request(make_profile(), passages=passages), ())
+    assert source.fields["passage"] == shown
 
 
 async def test_each_option_finds_its_passage_in_a_large_memory() -> None:
