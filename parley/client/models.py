@@ -1570,6 +1570,8 @@ class PreviewOut(Model):
     """Who would be asked."""
     keeps_link: bool
     """With `follows`: an invitation link of yours would lead to this room too."""
+    reading: str | None
+    """Pass it to POST /rooms, which then opens what the LLM has read here."""
 
 
 class PriceLimitInput(Model):

@@ -639,6 +639,7 @@ class Operations:
         seed: int | None = NOT_GIVEN,
         deadline_s: float | None = NOT_GIVEN,
         from_message: str | None = NOT_GIVEN,
+        reading: str | None = NOT_GIVEN,
     ) -> models.RoomOut:
         """Open a room in which the twins of project members decide a question. Returns immediately.
 

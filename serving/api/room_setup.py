@@ -11,7 +11,7 @@ from negotiation.config import (
     make_parse_request,
 )
 from negotiation.context.reader import ContextReader, build_context, fit_prompt, inherit_context, list_decision_ids
-from negotiation.parsing.interface import ParsedQuestion
+from negotiation.parsing.interface import ParsedQuestion, QuestionParser
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.reading import parse_plan
 from parley.context import UNCHECKED_DECISIONS, ContextSource
@@ -27,7 +27,7 @@ from serving.services import Services
 _MAX_CONTEXT_NOTES = 50
 
 
-async def configure_room(room: str, request: RoomRequest, services: Services) -> RoomConfig:
+async def configure_room(room: str, request: RoomRequest, parser: QuestionParser, services: Services) -> RoomConfig:
     """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 422).
 
     `room` is the room's ID. If the question submits, revises or asks about a plan, the room reviews that plan.
@@ -36,7 +36,7 @@ async def configure_room(room: str, request: RoomRequest, services: Services) ->
     parse_request = make_parse_request(request, environment)
     sources = await _load_sources(request, environment, services)
     with bind_scope(project=request.project):
-        parsed = await services.parser.parse(parse_request.replace(context=fit_prompt(sources)))
+        parsed = await parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, services)
 

@@ -18,6 +18,7 @@ from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.parsing.given import MAX_ISSUES
+from negotiation.parsing.interface import QuestionParser
 from negotiation.record import format_markdown
 from negotiation.reopening import Role
 from negotiation.seats import require_seat
@@ -54,6 +55,7 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.readings import ReusingParser
 from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
 
@@ -142,6 +144,12 @@ class RoomIn(_QuestionFields):
 
     project: ProjectId
     from_message: str | None = Field(None, max_length=200, description="The project's message that it puts to a vote.")
+    reading: str | None = Field(
+        None,
+        max_length=1_000_000,
+        description="From a preview in the last hour. The question is then not read again, unless it, its issues, its "
+        "participants or the project's context have changed.",
+    )
 
 
 class PreviewIn(_QuestionFields):
@@ -167,6 +175,7 @@ class PreviewOut(Schema):
     understanding: Understanding
     participants: list[PersonId] = Field(description="Who would be asked.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
+    reading: str | None = Field(description="Pass it to POST /rooms, which then opens what the LLM has read here.")
 
 
 class RoomOut(Schema):
@@ -220,27 +229,31 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
 @operation(_MAY_ASK | (is_self("body.participants") & is_omitted("body.project")), limit="rooms")
 async def preview_room(services: Services, access: Access, body: PreviewIn) -> PreviewOut:
     """Show how a question would be understood, without opening a room or asking any twin."""
+    parser = ReusingParser(services.parser, services.settings)
     if body.project is None:
-        config = await _configure_without_project(services, body)
+        config = await _configure_without_project(services, body, parser)
     else:
-        config = await _configure(body, services, access, "preview")
+        config = await _configure(body, services, access, "preview", parser)
     return PreviewOut(
         title=config.title,
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
         participants=list(config.proposal.participants),
+        reading=parser.reading,
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )
 
 
-async def _configure(body: RoomIn | PreviewIn, services: Services, access: Access, room: str) -> RoomConfig:
+async def _configure(
+    body: RoomIn | PreviewIn, services: Services, access: Access, room: str, parser: QuestionParser
+) -> RoomConfig:
     """Build the configuration of the room that a request asks for, under the ID `room`.
 
     Its participants default to all members or, with `follows`, to the members and guests of that room. A room of one
     would only reveal that person's preferences, so only they can open it, to wait for the others.
     """
-    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
+    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message", "reading"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
     guests = await services.seats.list_welcome_guests(body.follows) if body.follows else {}
     if body.follows:
@@ -253,7 +266,7 @@ async def _configure(body: RoomIn | PreviewIn, services: Services, access: Acces
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())
     )
     awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
-    return await configure_room(room, request if awaits_others else require_group(request), services)
+    return await configure_room(room, request if awaits_others else require_group(request), parser, services)
 
 
 async def _configure_new(body: RoomIn, services: Services, access: Access, room: str) -> RoomConfig:
@@ -261,12 +274,13 @@ async def _configure_new(body: RoomIn, services: Services, access: Access, room:
 
     Raises RequestError (404) if the project has no such message.
     """
+    parser = ReusingParser(services.parser, services.settings, body.reading)
     if body.from_message is None:
-        return await _configure(body, services, access, room)
+        return await _configure(body, services, access, room, parser)
     message = await MessageStore(services.adapters.postgres, body.project).find(body.from_message)
     if message is None:
         raise RequestError("The project has no such message.", 404, "Leave out `from_message`.")
-    config = await _configure(body, services, access, room)
+    config = await _configure(body, services, access, room, parser)
     return config.replace(from_message=str(message.id))
 
 
@@ -283,7 +297,7 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
     return asked
 
 
-async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
+async def _configure_without_project(services: Services, body: PreviewIn, parser: QuestionParser) -> RoomConfig:
     """Build the configuration that previews one person's question, without any project's context."""
     [uid] = body.participants
     person = await services.adapters.registry.get_person(uid)
@@ -291,7 +305,7 @@ async def _configure_without_project(services: Services, body: PreviewIn) -> Roo
 
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
-    parsed = await services.parser.parse(make_parse_request(request, environment))
+    parsed = await parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed)
 
 

@@ -145,6 +145,24 @@ def test_llm_mediator_ends_a_deadlock_with_one_ballot_and_one_check_per_twin(
     assert [asked.count(schema) for schema in ("Judgements", "MediatorText", "CheckedText")] == [2, 1, 2]
 
 
+def test_agreeing_and_closing_repeat_no_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
+    people = client.create_group("once", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": LIKES_SUSHI}})
+    for uid in people:
+        client.opt_in(uid, "once")
+    issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
+    room = client.open_room("once", "What shall we eat?", people, issues=issues, wait_for_people=True)["room_id"]
+    leading = client.api.wait_for_room(room).result.winner
+    client.wait_for_jobs()
+
+    start = len(endpoint.requests)
+    for uid in people:
+        client.api.agree(room, uid, option=leading.id)
+        client.wait_for_jobs()
+    assert client.api.wait_for_result(room).status == "closed"
+    client.wait_for_jobs()
+    assert [request.schema_name for request in endpoint.requests[start:]] == []
+
+
 def test_llm_sums_up_a_room_when_it_closes(client: ApiClient, endpoint: ModelEndpoint) -> None:
     people = client.create_group("minutes", {"ana": {"a.md": LIKES_SUSHI}, "ben": {}})
     issues = [{"name": "Dinner", "options": make_options("Sushi", "Kare-kare")}]
@@ -169,6 +187,24 @@ def test_ungrounded_question_parse_fails(client: ApiClient) -> None:
     chatty = "Some say sushi, others swear by the curry, peanuts and all."
     assert preview(chatty)["understanding"]["text"] == "dinner: one of sushi; the curry (peanuts)"
     assert preview("Dinner: soup or salad?")["code"] == "LLM_ERROR"
+
+
+@pytest.mark.parametrize(
+    ("change", "parses"), [({}, 1), ({"question": "Sushi or Kare-kare, then?"}, 2), ({"reading": "förged"}, 2)]
+)
+def test_an_unchanged_preview_is_not_parsed_again(
+    client: ApiClient, endpoint: ModelEndpoint, change: dict[str, str], parses: int
+) -> None:
+    client.api.put_project("previewed", title="Dinner", description="A choir.", members=["ana-dinner", "ben-dinner"])
+    asked = {"project": "previewed", "question": "Sushi or Kare-kare?", "confirm": True}
+    start = len(endpoint.requests)
+    preview = client.api.preview_room(**asked)
+    room = client.api.open_room(**asked | {"reading": preview.reading} | change)
+
+    prompts = [request.prompt for request in endpoint.requests[start:] if request.schema_name == "QuestionOutput"]
+    assert len(prompts) == parses
+    assert "A choir." in prompts[0]
+    assert room.understanding.issues == preview.understanding.issues
 
 
 def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelEndpoint) -> None:

@@ -8,7 +8,7 @@ import { actions, field, form, input, quietButton, submitButton } from "../lib/w
 import { createIssueEditor } from "./issues.js";
 import { readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
-/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, isListed: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
+/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.IssueRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
 /** @type {Api.OptionRequest} */
 const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
@@ -119,7 +119,8 @@ export async function askView({ me, id }, earlier) {
   const showPreview = async (question, issues) => {
     const { names, guests } = await loadPeople(me, id, earlier);
     const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
-    const within = id ? { project: id, wait_for_people: true } : {};
+    const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
+    const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
     const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within } });
     const heading = h("h1", { tabindex: -1 }, question);
     fill(
@@ -129,7 +130,7 @@ export async function askView({ me, id }, earlier) {
       h(
         ".card",
         renderPreview(
-          { me, question, project: id, earlier, names, guests, isListed: issues.length > 0 },
+          { me, question, project: id, earlier, names, guests, listed: issues, sharesLink },
           preview,
           votingRules,
           () => showQuestion(question),
@@ -157,7 +158,7 @@ async function loadPeople(me, project, earlier) {
 
 /** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
 function renderPreview(
-  { me, question, project: existing, earlier, names: allNames, guests, isListed },
+  { me, question, project: existing, earlier, names: allNames, guests, listed, sharesLink },
   preview,
   votingRules,
   goBack,
@@ -167,7 +168,6 @@ function renderPreview(
   const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
-  const sharesLink = !earlier && !others.length && me.may_invite;
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
@@ -183,11 +183,15 @@ function renderPreview(
     if (earlier) request.follows = earlier.room_id;
     else request.participants = participants;
     request.optional = data.getAll("optional").filter((uid) => participants.includes(uid));
-    // An LLM may not read the question the same way twice.
-    if (isListed || editor.isChanged() || data.has("abstention") || understanding.read_by === "model")
+    const isEdited = editor.isChanged() || data.has("abstention");
+    // An LLM may not read the question the same way twice, so the room gets its reading or the issues.
+    if (preview.reading && !isEdited && participants.length === preview.participants.length) {
+      request.reading = preview.reading;
+      request.issues = listed;
+    } else if (listed.length || isEdited || understanding.read_by === "model")
       request.issues = editor.read().map((issue) => applyTerms(issue, participants, data.has("abstention")));
     if (!existing) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
-    const room = await openRoom(request, understanding.unused, attempt);
+    const room = await openRoom(request, understanding, attempt);
     if (sharesLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
@@ -219,17 +223,24 @@ function applyTerms(issue, participants, offersAbstention) {
   return issue;
 }
 
+/** @param {Api.Understanding} understanding */
+const joinLabels = ({ issues }) =>
+  issues.flatMap(({ name, candidates }) => [name, ...(candidates ?? []).map(({ label }) => label)]).join("\n");
+
 /**
- * Open a room and return its ID. It stays a draft if it leaves out a part that the preview did not show as `unused`.
- * @param {Api.RoomIn} request @param {string[]} unused @param {string} key
+ * Open a room and return its ID. It stays a draft if it leaves out a part that the preview did not show as `unused`,
+ * or if an outdated reading gave way to other options.
+ * @param {Api.RoomIn} request @param {Api.Understanding} shown @param {string} key
  */
-async function openRoom(request, unused, key) {
+async function openRoom(request, shown, key) {
+  const { unused } = shown;
   const confirm = unused.length > 0 || Boolean(request.issues);
   const { room_id, understanding } = await post("/rooms", {
     body: { ...request, confirm },
     headers: { "idempotency-key": key },
   });
-  if (confirm && understanding.unused.every((part) => unused.includes(part)))
+  const isAsShown = !request.reading || joinLabels(understanding) === joinLabels(shown);
+  if (confirm && isAsShown && understanding.unused.every((part) => unused.includes(part)))
     await patch("/rooms/{id}", { id: room_id, body: { confirmed: true } });
   return room_id;
 }
