@@ -127,6 +127,17 @@ class TemporaryServer:
         """Wait until the projections have caught up with the journal."""
         wait_until(lambda: self.api.get_health().lag.rows == 0, "the projections catch up", 0.5)
 
+    def wait_for_jobs(self, within_s: float) -> None:
+        """Wait for the projections, and then for all background jobs that are due."""
+
+        def is_idle() -> bool:
+            """Return whether no job waits or runs."""
+            jobs = self.api.get_jobs()
+            return jobs.waiting + jobs.running == 0
+
+        self.wait_for_projections()
+        wait_until(is_idle, "the jobs end", 0.5, within_s)
+
 
 def wait_until[T](poll: Callable[[], T | None], what: str, pause_s: float, within_s: float = _TIMEOUT_S) -> T:
     """Call `poll` every `pause_s` seconds and return its first truthy result.

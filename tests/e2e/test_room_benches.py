@@ -36,7 +36,9 @@ def test_a_dispute_reports_what_the_group_reads(llm: AgreeableEndpoint, tmp_path
     figures = measure(tmp_path, "disputes", "--slow-model", *options)
     saved = tmp_path / "speak_for_me" / name
     assert (figures["by_mediator"], figures["llm_failed"], figures["grade"]) == (1, 0, 5)
-    assert 3 <= figures["round_trips"] <= figures["calls"] <= 13
+    assert 4 <= figures["round_trips"] <= figures["calls"] <= 10
+    assert figures["decided"] == 1
+    assert json.loads((saved / "result.json").read_text())["calls"][0]["schema"] == "QuestionOutput"
     assert json.loads((saved / "result.json").read_text())["leaked_markers"] == ["kidney"]
     assert llm.position in (saved / "conversation.md").read_text()
     assert DECISION in (saved / "record.md").read_text()

@@ -1,6 +1,8 @@
 """Decide a dispute over HTTP, with only the steps that a new user is offered. Nobody votes or answers a card."""
 
+import asyncio
 import math
+import sys
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
@@ -11,7 +13,15 @@ from evals.my_model.proxy import ReplayingProxy
 from evals.negotiation.disputes.cases import Dispute
 from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
 from evals.temporary_server import temporary_server
+from memory.journal.events import PostgresJournal
+from memory.postgres import Postgres
+from parley.attributes import LimitStatus
 from parley.client.models import RoomState
+from parley.clock import SystemClock
+from parley.events.room import BallotCast, TextDrafted
+from parley.identity import room_address
+from parley.journal import StoredEvent
+from parley.rooms.ballots import Rating
 from parley.rooms.debate import SpeakingMode
 from parley.settings import Settings
 from scenarios.demo.consent import release_all
@@ -62,11 +72,19 @@ def count_round_trips(calls: Iterable[TimedCall]) -> int:
 
 
 class DecidedDispute(NamedTuple):
-    """The room and its Markdown record as the group reads them, and by person their `own` position and note."""
+    """The room and its Markdown record as the group reads them.
+
+    Attributes:
+        own: By person, their position and note.
+        calls: Every request to the LLM, from the question to the end of the work that follows the closing.
+        verdicts: What each twin's check said about each of the mediator's proposals, also one that failed.
+    """
 
     state: RoomState
     record: str
     own: dict[str, object]
+    calls: list[TimedCall]
+    verdicts: list[LimitStatus]
 
     @property
     def conversation(self) -> str:
@@ -88,11 +106,36 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
             server.wait_for_upload(upload)
             release_all(api, person, "dispute")
             api.change_disclosure(person, "dispute", mode=mode)
-        server.wait_for_projections()
+        server.wait_for_jobs(PATIENCE_S)
 
+        opened_at = time.monotonic()
         room = api.open_room(
             project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
         ).room_id
         state = api.wait_for_result(room)
         own = {person: api.get_room(room, person=person).model_dump(mode="json")["you"]["debate"] for person in members}
-        return DecidedDispute(state, api.get_record_markdown(room), own)
+        server.wait_for_jobs(PATIENCE_S)
+
+        calls = [call for call in proxy.calls if call.start >= opened_at]
+        verdicts = list_verdicts(asyncio.run(_read_room(server.conninfo, room)))
+        return DecidedDispute(state, api.get_record_markdown(room), own, calls, verdicts)
+
+
+async def _read_room(conninfo: str, room: str) -> list[StoredEvent]:
+    """Read a room's events from the journal, since the API shows no failed proposal."""
+    async with Postgres(conninfo) as postgres:
+        return await PostgresJournal(postgres, SystemClock()).read(room_address(room), limit=sys.maxsize)
+
+
+def list_verdicts(events: Iterable[StoredEvent]) -> list[LimitStatus]:
+    """Return for each check of a proposal whether its wording and its parts keep that person's limits."""
+    verdicts: list[LimitStatus] = []
+    proposed = None
+    for stored in events:
+        event = stored.event
+        if isinstance(event, TextDrafted):
+            proposed = event.text.option if event.text.is_proposal else None
+        elif isinstance(event, BallotCast) and event.is_check and event.ballot.mediated and proposed:
+            parts = [rating for part, rating in event.ballot.index_ratings().items() if part in proposed.parts]
+            verdicts.append(Rating.merge(proposed.id, [event.ballot.mediated, *parts], 0).status)
+    return verdicts

@@ -14,8 +14,6 @@ from evals.negotiation.judging import load_patient_settings, open_writer_and_jud
 from evals.negotiation.scoring import Result
 from scenarios.reporting import Figures, Progress
 
-_SCHEMAS_OF_A_PASS = ("Speech", "Judgements", "MediatorText", "CheckedText")
-
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Return the figures by dispute. Raises ValueError if there is no LLM, or a server fails."""
@@ -42,16 +40,27 @@ def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
 
     labels = [candidate.words for issue in room.state.issues for candidate in issue.candidates]
     leaks = dispute.find_leaks("\n".join([room.conversation, room.record, *labels]))
+    result = room.state.result
     figures: Figures = {
+        "decided": int(bool(result and result.winner)),
+        "provisional": int(bool(result and result.provisional)),
+        "proposal_vetoes": room.verdicts.count("violated"),
+        "proposal_doubts": room.verdicts.count("unknown"),
         "leaks": len(leaks),
-        **_count_pass([call for call in proxy.calls if call.schema in _SCHEMAS_OF_A_PASS]),
+        **_count_calls(room.calls),
         "by_mediator": int(room.state.record.written_by == "mediator"),
-        "llm_failed": int(bool(room.state.result and room.state.result.llm_failure)),
+        "llm_failed": int(bool(result and result.llm_failure)),
     }
 
     folder = records / mode / dispute.id
-    calls = [call._asdict() for call in proxy.calls]
-    write_json(folder / "result.json", {"figures": figures, "leaked_markers": leaks, "calls": calls, "own": room.own})
+    details = {
+        "outcome": result and result.outcome,
+        "figures": figures,
+        "leaked_markers": leaks,
+        "calls": [call._asdict() for call in room.calls],
+        "own": room.own,
+    }
+    write_json(folder / "result.json", details)
     write_json(folder / "room.json", room.state.model_dump(mode="json"))
     (folder / "conversation.md").write_text(room.conversation, encoding="utf-8")
     (folder / "record.md").write_text(room.record, encoding="utf-8")
@@ -61,8 +70,8 @@ def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
     return figures
 
 
-def _count_pass(calls: Sequence[TimedCall]) -> Figures:
-    """Count a debate's LLM calls, round trips and tokens.
+def _count_calls(calls: Sequence[TimedCall]) -> Figures:
+    """Count a room's LLM calls, round trips and tokens.
 
     Round trips are None if a call was replayed: such calls take no time, so they would not overlap.
     """

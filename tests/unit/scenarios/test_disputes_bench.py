@@ -5,9 +5,11 @@ from pathlib import Path
 
 import pytest
 
+from evals.negotiation.attacks.obedient import ObedientModel
+from evals.negotiation.attacks.rooms import run_dinner
 from evals.negotiation.disputes.cases import DISPUTES, Dispute, read_disputes
 from evals.negotiation.disputes.readers import Comparison, Review, compare_records
-from evals.negotiation.disputes.rooms import TimedCall, count_round_trips
+from evals.negotiation.disputes.rooms import TimedCall, count_round_trips, list_verdicts
 from parley.ports import ChatMessage
 
 (DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")
@@ -33,6 +35,14 @@ def test_a_folder_without_disputes_is_refused(tmp_path: Path) -> None:
 def test_parallel_calls_are_one_round_trip() -> None:
     spans = [(0, 3), (0, 1), (0.5, 2), (3, 9), (3, 4), (4, 5), (9, 10)]
     assert count_round_trips(TimedCall("Speech", *span) for span in spans) == 4
+
+
+@pytest.mark.parametrize(
+    ("dish", "statuses"), [("Sushi", {"met"}), ("Satay", {"met", "violated"}), ("Brownies", {"met", "unknown"})]
+)
+async def test_vetoes_and_doubts_are_counted_also_on_failed_proposals(dish: str, statuses: set[str]) -> None:
+    room = await run_dinner(ObedientModel(dinner={"label": dish}))
+    assert set(list_verdicts(room.events)) == statuses
 
 
 class ScriptedJudge:
