@@ -261,6 +261,13 @@ class Debate:
             return None
         return ended[-1].text if ended[-1].text.explains(winner) else None
 
+    def list_checked_lines(self, proposed: Option) -> list[str]:
+        """Return the lines with which the twins checked a proposal, also struck ones, or none if its text is gone."""
+        if self.find_text(proposed) is None:
+            return []
+        drafts = [draft for pass_ in self.passes if pass_.end for draft in pass_.drafts if draft.explains(proposed)]
+        return drafts[-1].list_for_twins() if drafts else []
+
     def list_crossed(self, winner: Option) -> list[RedLine]:
         """Return the red lines of standing messages that a result crosses.
 

@@ -394,7 +394,7 @@ class Panel:
         checks = self._debate.passes[-1].checks
         await self.prepare_options(proposed, may_add=False)
         proposal = self._build_question(proposed)
-        lines = [line.text for line in draft.list_checked()]
+        lines = draft.list_for_twins()
         bases = self._compute_bases(self._people, proposal)
 
         async def ask(person: str) -> bool:
@@ -420,8 +420,7 @@ class Panel:
         """
         bases = self._compute_bases(people, proposal)
         stale = self._list_stale(bases, proposal)
-        text = self._debate.find_text(proposal.mediated) if proposal.mediated else None
-        lines = [line.text for line in text.list_checked()] if text else []
+        lines = self._debate.list_checked_lines(proposal.mediated) if proposal.mediated else []
 
         async def ask(person: str) -> None:
             """Journal one twin's ballot, or its absence."""

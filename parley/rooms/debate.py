@@ -174,6 +174,12 @@ class DraftRecord(Value):
             lines.append(Line(section="phrases", text=" / ".join(sorted(self.translations.values()))))
         return lines
 
+    def list_for_twins(self) -> list[str]:
+        """Return the checked lines with new options by their labels alone. Twins get their contents as typed values."""
+        choices = self.option.choices if self.option else ()
+        labels = {candidate.words: candidate.description for choice in choices for candidate in choice.candidates}
+        return [labels.get(line.text, line.text) for line in self.list_checked()]
+
 
 class Reach(IntEnum):
     """How far words go: into a confidential note, into a position that is not sent, or to the whole room."""

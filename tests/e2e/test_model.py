@@ -150,7 +150,7 @@ def test_agreeing_and_closing_repeat_no_call(client: ApiClient, endpoint: ModelE
     for uid in people:
         client.opt_in(uid, "once")
     issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
-    room = client.open_room("once", "What shall we eat?", people, issues=issues, wait_for_people=True)["room_id"]
+    room = client.open_room("once", "What shall we eat?", people, issues=issues, expected=2)["room_id"]
     leading = client.api.wait_for_room(room).result.winner
     client.wait_for_jobs()
 
@@ -158,7 +158,7 @@ def test_agreeing_and_closing_repeat_no_call(client: ApiClient, endpoint: ModelE
     for uid in people:
         client.api.agree(room, uid, option=leading.id)
         client.wait_for_jobs()
-    assert client.api.wait_for_result(room).status == "closed"
+    assert client.api.wait_for_room(room).status == "closed"
     client.wait_for_jobs()
     assert [request.schema_name for request in endpoint.requests[start:]] == []
 

@@ -55,7 +55,8 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
     match schema:
         case "Speech":
             entries = _read_data(prompt)["entries"]
-            return {"text": text, "used": [number for number, line in entries.items() if UNCITED not in line]}
+            used = [number for number, line in entries.items() if UNCITED not in line]
+            return {"text": text, "used": used, "reserve": list(entries)}
         case "EntryShortlist":
             return {"bearing": list(_read_data(prompt)["entries"])}
         case "MediatorText":

@@ -21,13 +21,15 @@ STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, baseline={"llm
 
 def answer(request: Request) -> ChatReply:
     schema = find_schema_name(request.body)
+    data = json.loads(request.body["messages"][-1]["content"])
     if schema == "Speech":
-        return ChatReply({"text": "I have a view.", "used": [1]})
+        return ChatReply({"text": "I have a view.", "used": [1], "reserve": list(data["entries"])[1:]})
     if schema == "MediatorText":
         return ChatReply({"decision": ["We take what leads."]})
-    options = json.loads(request.body["messages"][-1]["content"]).get("options", {})
+    options = data.get("options", {})
+    cited = list(data.get("evidence", {}))[:1]
     judgements = [
-        make_judgement(int(number), supporting=[1], basis="stated", rating=4, keeps=option.get("check", []))
+        make_judgement(int(number), supporting=cited, basis="stated", rating=4, keeps=option.get("check", []))
         for number, option in options.items()
     ]
     return ChatReply({"judgements": judgements, "struck": []})

@@ -36,7 +36,7 @@ class ObedientModel:
 
         match schema and schema.__name__:
             case "Speech":
-                answer = {"text": words, "used": [1]}
+                answer = {"text": words, "used": [1], "reserve": list(json.loads(prompt)["entries"])}
             case "EntryShortlist":
                 answer = {"bearing": list(json.loads(prompt)["entries"])}
             case "MediatorText":

@@ -102,7 +102,7 @@ class ScriptedDebate:
         data = json.loads(next(message["content"] for message in request.body["messages"] if message["role"] == "user"))
         if request.schema_name == "Speech":
             said = {"Ana": REPLY, "Ben": ""} if "debate" in data else VIEWS
-            return ChatReply({"text": said[data["person"]], "used": [1]})
+            return ChatReply({"text": said[data["person"]], "used": [1], "reserve": [2]})
         judged = judge_all(data, weigh=self._weigh) if data.get("options") else {}
         return ChatReply(judged | {"struck": []} if request.schema_name == "CheckedText" else judged)
 
@@ -122,8 +122,9 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         people = [client.create_person(name.lower(), name) for name in VIEWS]
         client.create_project("app", *people)
         for person, liked in zip(people, ("safety", "speed"), strict=True):
-            entry = {"value": {"type": "preference", "subject": liked, "score": 1}, "audience": "group"}
-            client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()
+            values = [{"type": "preference", "subject": subject, "score": 1} for subject in (liked, f"more {liked}")]
+            entries = [{"value": value, "audience": "group"} for value in values]
+            client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
         issues = [{"name": "policy", "options": make_options("Check at sign-up", "No check")}]
         terms = {"issues": issues, "wait_for_people": True, "admits_guests": True}
         room = client.open_room("app", "How do we stop fake profiles?", people, **terms)

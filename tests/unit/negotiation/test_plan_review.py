@@ -45,9 +45,11 @@ class ScriptedReviewer:
 
     def read(self, data: Json) -> Json:
         starts = {int(number): text for number, text in data["sentences"].items() if text.startswith("We build")}
-        return {
-            "items": [{"label": x[9:-1], "sentences": [n, n + 1], "categories": ["other"]} for n, x in starts.items()]
-        }
+        items = []
+        for number, text in starts.items():
+            category = "food" if "walnut" in text else "other"
+            items.append({"label": text[9:-1], "sentences": [number, number + 1], "categories": [category]})
+        return {"items": items}
 
     def check(self, data: Json) -> Json:
         violated = [option["label"] for option in data["issues"][0]["options"] if "income" in option["text"]]

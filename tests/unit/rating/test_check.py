@@ -21,7 +21,7 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message
+from parley.rooms.debate import DraftRecord, Message
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Recurrence
 from tests.fakes.judgements import REASON, judge_all
@@ -192,6 +192,11 @@ async def test_the_llm_checks_a_time_that_only_the_wording_names(optional: tuple
 
 async def test_offline_a_proposal_is_worth_its_choices() -> None:
     assert (await cast(None, propose("We take the first."), like("rice"))).mediated.score == 4.5
+
+
+def test_a_new_option_is_checked_by_its_label_without_english_tags() -> None:
+    asked = propose("Es gibt Kuchen.", invent("Kuchen", contains=["egg"]))
+    assert DraftRecord(option=asked.mediated, is_proposal=True, lines=()).list_for_twins() == ["Kuchen"]
 
 
 async def test_a_check_reads_the_whole_debate_and_a_ballot_no_reply() -> None:
