@@ -61,16 +61,17 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
 def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
 
-    A reopened room whose decision stands does not wait a second time, unless it was told to stay open.
+    A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
     """
+    is_complete = result.turnout is not None and result.turnout.is_complete
     reopenings = history.list_since_closing(Reopened)
-    if reopenings:
-        if result.winner is None or any(reopening.stays_open for reopening in reopenings):
-            return False
-        decided = history.closings[-1].result
-        if decided and decided.winner and decided.winner.is_same_result(result.winner):
-            return True
-    return result.turnout is not None and result.turnout.is_complete and not has_doubted_vote(history, result, members)
+    if not reopenings:
+        return is_complete and not has_doubted_vote(history, result, members)
+    if result.winner is None or any(reopening.stays_open for reopening in reopenings):
+        return False
+
+    decided = history.closings[-1].result
+    return is_complete or bool(decided and decided.winner and decided.winner.is_same_result(result.winner))
 
 
 def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Question]:
