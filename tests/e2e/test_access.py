@@ -206,7 +206,7 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     ana.http.delete(membership).raise_for_status()
 
     probe = {"issues": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
-    assert_accepted(ben.http.patch(f"/rooms/{decided}", json=probe))
+    assert_accepted(ben.http.patch(f"/rooms/{decided}", json=probe | {"reopen": True}))
     wait_for(lambda: ben.room(decided)["result"]["round"] == 2, "the room is counted again")
     assert (ben.room(decided)["result"]["tally"]["present"], ben.room(decided)["people"]["participants"]) == (
         1,

@@ -139,7 +139,7 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
-    room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
+    room = team.decide(EARLY, NEXT_DAY, optional=[team.ben], wait_for_people=True)
     declined = team.answer(room, team.ben, {room["winner"]: "no"})
     assert declined["winner"] != room["winner"]
     assert declined["result"]["ruled_out"] == []

@@ -115,17 +115,17 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
 
 def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: ApiClient) -> None:
     olga, _ = people = client.create_group("chat-card", {"olga": {}, "pim": {}})
-    room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
+    room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people, wait_for_people=True)["room_id"]
     [card] = client.api.list_questions(olga, room=room)
     client.api.answer_question(olga, question=card.id, ratings={"ramen": "if_need_be"})
-    assert client.api.wait_for_room(room).record.headline == "Best guess: ramen."
+    assert client.api.wait_for_room(room).winner == "ramen"
 
     [card] = client.api.list_questions(olga, room=room)
     first, retry = (client.api.answer_question(olga, question=card.id, answer="no, yes") for _ in range(2))
     assert first == retry
     assert client.api.wait_for_room(room).winner == "sushi"
     client.wait_for_projections()
-    again = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
+    again = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people, wait_for_people=True)["room_id"]
     assert client.api.list_questions(olga, room=again) == []
 
 

@@ -3,6 +3,7 @@
 import json
 import shlex
 from collections.abc import Callable
+from io import StringIO
 
 import pytest
 
@@ -51,3 +52,17 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
     assert "Open points\n- Some details are still to be confirmed" in provisional
     assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")
+
+
+def test_agree_shows_what_leads_and_asks(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+    for person in ("cli-eva", "cli-finn"):
+        parley(f"people add {person}")
+        parley(f"chat {person} 'I love pizza. I hate sushi.'")
+    opened = json.loads(parley("decide 'Lunch: pizza or sushi?' --with cli-eva --with cli-finn --wait --json"))
+    room = opened["room_id"]
+
+    monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
+    assert "Pizza leads." in parley(f"agree cli-eva {room}", 1)
+    assert "Waiting for 1 more person." in parley(f"agree cli-eva {room}")
+    assert "Decided: pizza." in parley(f"agree cli-finn {room} --option {opened['result']['winner']['id']}")
+    assert "nothing to agree to" in parley(f"agree cli-finn {room}", 2)

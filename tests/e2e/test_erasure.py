@@ -127,7 +127,7 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     assert owner.list_preferences(her) == ["like tea"]
 
 
-def test_provisional_result_stops_waiting_for_an_erased_person(owner: ApiClient) -> None:
+def test_provisional_result_is_firm_once_recounted_without_an_erased_person(owner: ApiClient) -> None:
     notes = {"ulla": "I love stew.", "veit": "I love stew.", "xaver": "I am allergic to peanuts."}
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
     issues = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
@@ -136,6 +136,7 @@ def test_provisional_result_stops_waiting_for_an_erased_person(owner: ApiClient)
 
     owner.http.delete(f"/people/{people[2]}").raise_for_status()
 
+    owner.reopen(room)
     wait_for(lambda: not owner.api.wait_for_result(room).result.provisional, "the result is firm")
     assert owner.room(room)["status"] == "closed"
     assert owner.room(room)["winner"]

@@ -230,7 +230,26 @@ def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
     choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["people"]["voted"] == [choir.uid("gus")]
+    assert choir["gus"].api.get_room(room).you.is_asked_again
+
+
+def test_a_guest_agrees_to_what_leads_and_their_twin_learns_it(choir: Choir) -> None:
+    room = choir.ask(others=("ben",), expected=3)
+    choir.vote("ana", room, "Verdi")
+    choir.join("gus", choir.make_link(room)).raise_for_status()
+    leader = choir.read(room)["result"]["winner"]["id"]
+    gus = choir["gus"]
+    uid = choir.uid("gus")
+    assert_problem(gus.http.put(f"/rooms/{room}/agreements/{uid}", json={"option": "another"}), 409)
+
+    first = gus.api.agree(room, uid, option=leader)
+    assert gus.api.agree(room, uid, option=leader) == first
+    assert uid in choir.read(room)["grid"]["voters"]
+    assert b"choice_made" in b"".join(choir.read_export("gus"))
     assert "has your answer" in choir.read_notice("gus", "invited")
+
+    choir["ben"].api.accept_ballot(room, choir.uid("ben"), delegate=True)
+    assert choir.read(room)["progress"]["closed_by"] == "answered"
 
 
 def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> None:

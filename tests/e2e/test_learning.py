@@ -69,7 +69,7 @@ def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:
     client.api.cast_vote(room, ana, option="pizza", reopen=True)
     client.api.wait_for_room(room)
     assert scores(recommend(client, ana))["Pizza"] > scores(before)["Pizza"]
-    client.api.change_room(room, goal="give_up")
+    client.api.change_room(room, goal="give_up", reopen=True)
     assert client.api.wait_for_room(room).record.headline.endswith(': dropping "pizza".')
     assert scores(recommend(client, ana)) == scores(before)
     client.api.cast_vote(room, ana, option="pizza", reopen=True)

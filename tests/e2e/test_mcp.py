@@ -166,16 +166,22 @@ async def test_a_planner_asks_and_gets_a_timeline(
 
 
 async def test_a_result_is_a_best_guess_until_people_answer(server: RunningServer, team: Team) -> None:
-    async with connect_mcp(server, team.tokens["planner"]) as planner:
-        room = (await call_tool(planner, "open_room", project=team.id, question="Which logo: owl or fox?"))["room_id"]
-        await call_tool(planner, "get_room", room_id=room)
-        for name, is_guess, result in (("ana", True, "Best guess: fox."), ("ben", False, "Decided: fox.")):
-            async with connect_mcp(server, team.tokens[name]) as own:
-                [card] = (await call_tool(own, "get_inbox"))["questions"]
-                ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[part] for part in card["parts"])
-                await call_tool(own, "answer_question", question=card["question"], answer=ratings)
-            report = await call_tool(planner, "get_room", room_id=room)
-            assert ("best_guess" in report, report["result"].startswith(result)) == (is_guess, True)
+    async with connect_mcp(server, team.tokens["ana"]) as ana:
+        question = "Which logo: owl or fox?"
+        room = (await call_tool(ana, "open_room", project=team.id, question=question, wait_for_people=True))["room_id"]
+        await call_tool(ana, "get_room", room_id=room)
+        [card] = (await call_tool(ana, "get_inbox"))["questions"]
+        ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[part] for part in card["parts"])
+        await call_tool(ana, "answer_question", question=card["question"], answer=ratings)
+
+    async with connect_mcp(server, team.tokens["ben"]) as ben:
+        before = await call_tool(ben, "get_room", room_id=room)
+        await call_tool(ben, "agree", room_id=room, option=before["winner_id"])
+        after = await call_tool(ben, "get_room", room_id=room)
+    assert before["best_guess"]
+    assert "best_guess" not in after
+    assert after["winner"] == "fox"
+    assert after["your_response"] == "agreed"
 
 
 async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, client: ApiClient, team: Team) -> None:
@@ -215,6 +221,7 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
         "tell_twin": {"message": ALLERGY},
         "get_inbox": {},
         "answer_question": {"question": card.id, "answer": "skip"},
+        "agree": {"room_id": room, "option": "karaoke"},
         "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},
         "post_room_message": {"room_id": room, "text": "Karaoke!"},
         "get_room": {"room_id": room},

@@ -24,7 +24,7 @@ def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
     for person in people:
         client.api.change_disclosure(person, "unsent", mode="show_me_first")
         client.ask(person, "I love sushi.")
-    room = client.decide("unsent", "Dinner: pizza or sushi?", people)["room_id"]
+    room = client.decide("unsent", "Dinner: pizza or sushi?", people, wait_for_people=True)["room_id"]
     [own] = [question for question in client.api.list_questions(ana) if question.kind == "position"]
     assert "sushi" in own.text
     assert_problem(client.http.post(f"/people/{ben}/answers", json={"question": own.id, "answer": "send"}), 404)
@@ -39,7 +39,7 @@ def test_entries_that_are_kept_back_do_not_return_in_the_next_room(client: ApiCl
     client.api.change_disclosure(ana, "kept-back", mode="show_me_first")
     client.ask(ana, "I love sushi. I love curry.")
     client.ask(ana, "I love sushi.")
-    client.decide("kept-back", "Dinner: pizza or sushi?", people)
+    client.decide("kept-back", "Dinner: pizza or sushi?", people, wait_for_people=True)
 
     answer(client, ana, "position", "withdraw and keep its entries back")
 
@@ -52,7 +52,7 @@ def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -
     ana, _ = people = client.create_group("gym", {"ana": {}, "ben": {}})
     event = "UID:1\nSTATUS:TENTATIVE\nSUMMARY:Gym\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"
     client.upload(ana, {"a.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\n{event}\nEND:VEVENT\nEND:VCALENDAR\n"})
-    room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people)["room_id"]
+    room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people, wait_for_people=True)["room_id"]
     [listed] = client.api.list_questions(ana, room=room)
     assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
     [shown] = client.api.get_room(room, person=ana).result.questions

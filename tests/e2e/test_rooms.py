@@ -157,7 +157,7 @@ def test_open_question_with_empty_twins_has_no_candidates(client: ApiClient, cas
 
 def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cast: dict[str, str]) -> None:
     people = [cast["dora"], cast["emil"]]
-    state = client.decide("dinner", DINNER, people, issues=MENU)
+    state = client.decide("dinner", DINNER, people, issues=MENU, wait_for_people=True)
     result = state["result"]
     assert (result["outcome"], result["winner"]) == ("no_opinion", None)
     for person in people:

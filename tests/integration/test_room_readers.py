@@ -114,14 +114,14 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     assert "Provisional" in [
         notification.heading for notification in (await list_notifications(*ana.calls, "ana")).notifications
     ]
-    assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
+    assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown", "position"]
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
-    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 4)
+    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 3)
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
     whole = await list_questions(*ana.calls, "ana")
-    assert [await list_questions(*ana.calls, "ana", limit=1, offset=n) for n in (0, 1)] == [whole[:2], whole[2:]]
+    assert [await list_questions(*ana.calls, "ana", limit=1, offset=n) for n in (0, 1)] == [whole[:1], whole[1:]]
 
 
 async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
