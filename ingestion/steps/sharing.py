@@ -42,7 +42,7 @@ class ProjectSharer:
             return
 
         unread = await self._postpone_unread(stored)
-        quotes = await self._load_private_quotes()
+        quotes = await self._load_private_quotes(stored)
         read = [chunk for chunk in select(stored, ChunkImported) if str(chunk.id) not in unread]
         await self.share([mark_private(chunk, quotes) for chunk in read])
 
@@ -70,10 +70,10 @@ class ProjectSharer:
         await queue.share_later(self._job, unread & of_other_uploads)
         return unread
 
-    async def _load_private_quotes(self) -> list[ByteRange]:
-        """Return the byte ranges of this file that its private statements quote."""
+    async def _load_private_quotes(self, chunks: Sequence[StoredEvent]) -> list[ByteRange]:
+        """Return the byte ranges that private statements quote in the file of these stored chunks."""
         sha256 = self._job.sha256
-        events = await self._stores.open_history(self._job.person).read_claims(keys=[f"document:{sha256}"])
+        events = await self._stores.open_history(self._job.person).read_claims(keys=[chunk.key for chunk in chunks])
 
         quotes: list[ByteRange] = []
         for stated in select_events(events, PreferenceStated):
