@@ -1,6 +1,6 @@
 """A room's rules, checked against the model whenever the room has come to rest."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import product
 
 from negotiation.turns import MAX_SPEAKERS
@@ -22,6 +22,7 @@ class Referee:
         departures: How many have left or been removed since.
         accepted_absences: Without whom the organiser has agreed to meet.
         counted_vetoes: What each person vetoed at the last count.
+        unheard: When each comment was posted that no pass has followed, by its ID.
         seen: What this history has reached, for the report.
     """
 
@@ -37,6 +38,8 @@ class Referee:
         self.counted_vetoes: dict[str, set[Item]] = {}
         self._counts = self._closings = 0
         self._opened_at = system.clock.now()
+        self.unheard: dict[str, datetime] = {}
+        self._passes = 0
         self._bookings = {}
         self._results = {}
         self._seated = set[str]()
@@ -83,6 +86,7 @@ class Referee:
             for uid in self._group.seated:
                 self._group.people[uid].count(self._group.items)
 
+        self._check_comments(has_closed=has_closed)
         if history.status == "open":
             assert not must_close, "the organiser could not close the room"
             self._check_waiting()
@@ -101,6 +105,25 @@ class Referee:
         await self._check_bookings(has_closed=has_closed)
         self._check_announcements(has_closed=has_closed)
         self._remember(has_counted=has_counted)
+
+    def _check_comments(self, *, has_closed: bool) -> None:
+        """Check that a pass follows comments within a minute, up to the third, and that no room closes before it."""
+        history = self._history
+        passes = sum(not pass_.start.is_rewrite for pass_ in history.debate.passes)
+        if passes > self._passes or not history.get_config().has_debate:
+            self.unheard.clear()
+        self._passes = passes
+
+        if self.unheard and history.status == "closed":
+            assert not has_closed, "the room closed without hearing a comment"
+        if self._is_pass_scheduled:
+            waited = self._system.clock.now() - max(self.unheard.values())
+            assert waited < timedelta(minutes=1), "a comment started no pass"
+            self.seen.add("pass scheduled by a comment")
+
+    @property
+    def _is_pass_scheduled(self) -> bool:
+        return bool(self.unheard) and self._history.status == "open" and self._passes < 3
 
     def _list_winners(self, result: Result | None) -> list[Item]:
         return [self.find_item(id) for _, id in result.winner.parts] if result and result.winner else []
@@ -170,6 +193,8 @@ class Referee:
         """Check that an open room has somebody to wait for, and time left."""
         now = self._system.clock.now()
         group = self._group
+        if self._is_pass_scheduled:
+            return
         assert self._history.get_config().wait_for_people, "a room that does not wait is still open"
         assert now <= self._opened_at + timedelta(days=3, seconds=1), "the room outlasted its deadline"
         for item in group.items:

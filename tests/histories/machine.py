@@ -185,6 +185,8 @@ class RoomMachine(RuleBasedStateMachine):
         if before.winner is None:
             return
 
+        passes = len(history.debate.passes)
+        had_comments = bool(self.referee.unheard)
         can_agree = history.status == "open" and lead is not None and before.outcome != "tied"
         for uid in self.group.seated[people]:
             assert self._submit(Agreed(person=uid, option=before.winner.id)) == can_agree
@@ -192,7 +194,8 @@ class RoomMachine(RuleBasedStateMachine):
                 self.group.people[uid].agreed.add(lead)
                 self.referee.seen.add("agreed")
         self._settle()
-        assert self.referee.find_lead() == lead, "agreeing counted against what led"
+        has_debated = had_comments and len(history.debate.passes) > passes
+        assert has_debated or self.referee.find_lead() == lead, "agreeing counted against what led"
 
     @_in_state("open")
     @rule(who=_INDEX, is_delegated=st.booleans())
@@ -323,9 +326,9 @@ class RoomMachine(RuleBasedStateMachine):
         self._settle()
 
     @_in_state("draft", "open", "closed")
-    @rule(who=_INDEX, withdraws=st.booleans())
-    def comment(self, who: int, withdraws: bool) -> None:
-        """Post a comment, request a debate round, and optionally withdraw the comment.
+    @rule(who=_INDEX, withdraws=st.booleans(), asks_for_pass=st.booleans())
+    def comment(self, who: int, withdraws: bool, asks_for_pass: bool = True) -> None:
+        """Post a comment, and optionally request a pass at once, or withdraw the comment.
 
         The model does not change: words are neither a vote, an answer nor consent, and they reopen nothing.
         """
@@ -333,10 +336,13 @@ class RoomMachine(RuleBasedStateMachine):
         uid = _pick(self.group.seated, who)
         hobby = "zqx" + id[:8].translate(str.maketrans("0123456789", "ghijklmnop"))  # It bears on no option.
         assert self._submit(Message(id=id, person=uid, text=f"I like {hobby}."))
-        self._submit(PassRequested(person=uid))
+        self.referee.unheard[id] = self.system.clock.now()
+        if asks_for_pass:
+            self._submit(PassRequested(person=uid))
         self._settle()
         if withdraws:
             assert self._submit(Withdrawal(person=uid, message=id))
+            self.referee.unheard.pop(id, None)
             assert hobby not in self._run(self.system.read(uid)).model_dump_json(), "withdrawn words are shown"
             self._settle()
 

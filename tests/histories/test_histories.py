@@ -17,11 +17,11 @@ def test_generated_histories_break_no_rule() -> None:
 
 
 @contextmanager
-def open_room(topic: str = "dish", size: int = 2) -> Iterator[RoomMachine]:
+def open_room(topic: str = "dish", size: int = 2, missing: int | None = None) -> Iterator[RoomMachine]:
     """Yield an open room whose first person has a limit against the first option."""
     room = RoomMachine()
     try:
-        room.open(topic=topic, size=size, missing=None, terms={"wait_for_people": True}, limits=[(0, 0, False)])
+        room.open(topic=topic, size=size, missing=missing, terms={"wait_for_people": True}, limits=[(0, 0, False)])
         yield room
     finally:
         room.teardown()
@@ -118,3 +118,13 @@ def test_a_harmless_comment_leaves_a_result_firm() -> None:
         room.vote_at_once(ballots=[("no", "if_need_be", "yes")], skipped=0)
         room.close()
         assert room.system.history.current.result.is_firm
+
+
+def test_a_room_that_has_all_agreements_closes_only_after_the_pass_on_a_comment() -> None:
+    with open_room(size=3, missing=0) as room:
+        room.comment(who=1, withdraws=False, asks_for_pass=False)
+        room.vote(who=2, ballot=("no", "if_need_be", "yes"), twin_down=None)
+        room.agree(slice(None))
+        assert room.system.history.status == "open"
+        room.wait(hours=1)
+        assert room.system.history.closed_by == "answered"
