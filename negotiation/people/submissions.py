@@ -61,10 +61,6 @@ class Submissions(Mapping[str, Submission]):
         """Return a person's own votes, oldest first. `OwnVote` says what still counts."""
         return [submission for submission in self.get_own(person).values() if isinstance(submission, Vote)]
 
-    def has_sent_position(self, person: str) -> bool:
-        """Return whether a person has sent a position, even if they have withdrawn it."""
-        return any(submission.kind == "position" for submission in self.get_own(person).values())
-
     @property
     def answered_questions(self) -> set[str]:
         """The IDs of the questions that have been answered. Leaving a room takes one's answers back."""

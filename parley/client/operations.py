@@ -257,6 +257,7 @@ class Operations:
             "promoted",
             "seat",
             "question",
+            "proposed",
             "deadline",
             "decided",
             "changed",

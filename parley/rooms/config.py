@@ -81,7 +81,7 @@ class RoomTerms(Value):
         ge=2,
         le=MAX_PARTICIPANTS,
         description="The size of the group, with those who have yet to join. The room closes when so many "
-        "have answered, in person or through a twin that knows enough",
+        "have answered in person",
     )
 
     @property
