@@ -161,7 +161,7 @@ async def is_allowed(access: Access, operation: Operation[..., Any], omitted: st
     """Return whether the rule admits a call about a person, with the project, the room or their data as its `id`."""
     if operation.rule is PUBLIC:
         return True
-    fields = {"uid": about, "person": about, "model": about, "participants": [about]}
+    fields = {"uid": about, "person": about, "reader": None, "model": about, "participants": [about]}
     fields |= {"project": CLUB, "room": room.room_id, "follows": None, "pid": room.proposal_id, omitted: None}
     body = SimpleNamespace(**fields)
     for id in (CLUB, room.room_id, about):
