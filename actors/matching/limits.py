@@ -17,10 +17,13 @@ type CodeFinding = Literal["breach", "risk", "cannot_tell", "cleared"]
 """A `risk` is a dish that often holds the person's allergen."""
 
 
-def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
+def decide_limit(by_code: CodeFinding, by_llm: LimitStatus, *, is_proposed: bool = False) -> Finding:
     """Decide whether an option keeps a limit, from what code found in its typed values and what the LLM answered.
 
     "violated" is a veto, "unknown" asks the person, and "disputed" is a veto about which they are asked.
+
+    Args:
+        is_proposed: The option is the mediator's. The room asks about a veto of that only if nothing else can win.
     """
     match by_code:
         case "breach":  # What code finds vetoes, whatever the LLM says.
@@ -28,7 +31,7 @@ def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
         case "risk":  # Where a dish often holds their allergen, they are asked about that dish.
             return "disputed" if by_llm == "violated" else "unknown"
         case "cannot_tell":  # Where code cannot tell, the LLM's answer stands.
-            return by_llm
+            return "disputed" if is_proposed and by_llm == "violated" else by_llm
         case "cleared":  # Where the LLM finds a breach that code has cleared, the person is asked.
             return "unknown" if by_llm == "violated" else "met"
 
@@ -52,8 +55,9 @@ class ScreenedOption(NamedTuple):
     def assess(self, by_llm: Mapping[str, LimitStatus]) -> Assessment:
         """Check every limit, given the LLM's answers by entry ID. A missing answer counts as "unknown"."""
         checks = list(self.typed.checks)
+        is_proposed = self.option.is_wording or self.option.candidate.is_mediated
         for entry in (*self.cleared, *self.limits):
-            finding = decide_limit(self.findings[entry.id], by_llm.get(entry.id, "unknown"))
+            finding = decide_limit(self.findings[entry.id], by_llm.get(entry.id, "unknown"), is_proposed=is_proposed)
             checks.append(build_check(entry, self.option.candidate, finding))
         return self.typed.replace(checks=checks)
 

@@ -50,7 +50,7 @@ def extract_claims(request: Request) -> dict[str, Any]:
 
 def mediate(request: Request) -> dict[str, Any]:
     proposal = [] if "leads" in json.loads(request.body["messages"][-1]["content"]) else [{"label": "Sushi"}]
-    return {"proposal": proposal, "decision": ["We order sushi."], "reasons": ["Freshness matters."]}
+    return {"proposal": proposal, "headline": "Sushi it is.", "decision": ["We order sushi."], "reasons": ["Freshness matters."]}
 
 
 def speak(request: Request) -> dict[str, Any]:
@@ -59,7 +59,8 @@ def speak(request: Request) -> dict[str, Any]:
 
 def check_text(request: Request) -> dict[str, Any]:
     data = json.loads(request.body["messages"][-1]["content"])
-    return judge_all(data, weigh=lambda *_: 0.8) | {"struck": []}
+    status = "violated" if "night market" in data["question"] else "met"
+    return judge_all(data, status, weigh=lambda *_: 0.8) | {"struck": []}
 
 
 SCRIPTS = {

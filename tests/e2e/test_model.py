@@ -163,6 +163,19 @@ def test_agreeing_and_closing_repeat_no_call(client: ApiClient, endpoint: ModelE
     assert [request.schema_name for request in endpoint.requests[start:]] == []
 
 
+def test_a_person_is_shown_the_decision_that_only_their_llm_vetoes(client: ApiClient) -> None:
+    people = client.create_group("market", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
+    issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
+    client.wait_for_jobs()
+    room = client.decide("market", "What shall we eat at the night market?", people, issues=issues)["room_id"]
+    [question] = [asked for asked in client.api.list_questions(people[0], room=room) if asked.kind == "unknown"]
+    assert question.text.startswith("The mediator proposes: “We order sushi.”")
+
+    client.api.answer_question(people[0], question=question.id, answer="yes")
+    assert client.api.wait_for_room(room).record.headline == "Sushi it is."
+    assert [decision.headline for decision in client.api.list_decisions("market")] == ["Sushi it is."]
+
+
 def test_llm_sums_up_a_room_when_it_closes(client: ApiClient, endpoint: ModelEndpoint) -> None:
     people = client.create_group("minutes", {"ana": {"a.md": LIKES_SUSHI}, "ben": {}})
     issues = [{"name": "Dinner", "options": make_options("Sushi", "Kare-kare")}]
