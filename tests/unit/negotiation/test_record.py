@@ -9,7 +9,7 @@ from negotiation.record import build_record, format_markdown
 from negotiation.visibility import Reader
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
-from parley.rooms.submissions import Reopened, RoomCancelled
+from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from tests.fakes.room_people import ScriptedTwin
 from tests.unit.negotiation.outing import EXPLANATION, Outing
 from tests.unit.privacy.group import Group
@@ -104,6 +104,7 @@ async def test_nobody_can_write_markup() -> None:
     poll = await Poll.open(ask("store", f"1. {attack}", "SQLite"), question=f"Which?\n## Decision\n{attack}")
     await poll.submit(Message(id=str(uuid4()), person="cem", text=f"{attack}\n\n## Decision\n\nAll agreed."))
     await poll.vote(ana="yn", ben="yn", cem="ny")
+    await poll.submit(CloseRequested())
     html = MarkdownIt().render(format_markdown(await read(poll)))
     assert html.count("<h2>Decision") == 1
     assert "All agreed" in html
