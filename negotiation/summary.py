@@ -1,12 +1,14 @@
 """Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
 
 from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from negotiation.context.supersession import list_warnings, write_ballot_notice
 from negotiation.deadline import find_deadline
 from negotiation.lifecycle import takes_position
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
-from negotiation.outcomes.responses import find_response
+from negotiation.outcomes.personal import describe_work
+from negotiation.outcomes.responses import find_leader, find_response
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.record import state_decision
 from negotiation.state import RoomHistory
@@ -56,6 +58,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
         unconfirmed=[person for person, ballot in history.last_count.ballots.items() if ballot.has_unread],
         unsent=_locate_unsent(history),
+        work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
         precedents=tuple(warning for warning in warnings if warning.decision and warning.replaces is None),
     )
@@ -83,6 +86,15 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
         return None
     is_listed = all(asked.find_candidate(*part) for part in result.winner.parts)
     return format_option(result.winner, asked.issues) if is_listed or history.last_count.closed_by else None
+
+
+def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
+    """Return sentences on each participant's tasks in what leads, with times in the room's zone."""
+    leader = find_leader(history)
+    asked = history.get_config(history.last_count).proposal
+    if leader is None or not asked.tasks:
+        return {}
+    return {person: describe_work(asked, leader, person, ZoneInfo(asked.timezone)) for person in asked.participants}
 
 
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:

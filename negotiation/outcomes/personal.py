@@ -30,8 +30,8 @@ class _OwnTask(Value):
     weekly_hours: float | None = None
 
     def describe(self) -> str:
-        """Write a sentence such as "You have the iOS app, 50 hours, 4 Jan to 12 Feb 2027"."""
-        parts = [f"You have {self.name}"]
+        """Write a sentence such as "You have “the iOS app”, 50 hours, 4 Jan to 12 Feb 2027"."""
+        parts = [f"You have “{self.name}”"]
         if self.hours:
             parts.append(_format_hours(self.hours))
         if self.weekly_hours:
@@ -55,14 +55,7 @@ def describe_for_person(
         return []
 
     zone = ZoneInfo(timezone)
-    tasks = list(_list_tasks(asked, winner, person, zone))
-    lines = [task.describe() for task in tasks]
-    if len(tasks) > 1 and all(task.hours for task in tasks):
-        total = sum(task.hours or 0 for task in tasks)
-        lines.append(f"That is {_format_hours(total)} in all.")
-    if asked.tasks and not tasks:
-        lines.append("You have no task.")
-
+    lines = describe_work(asked, winner, person, zone)
     if person in result.not_attending:
         return [*lines, _WITHOUT_YOU]
 
@@ -71,6 +64,19 @@ def describe_for_person(
     lines += [_describe_time(candidate, winner, room_zone, zone, headline) for candidate in attended]
     lines += _describe_prices(attended)
     return list(dict.fromkeys(filter(None, lines)))
+
+
+def describe_work(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> list[str]:
+    """Return sentences on the work that an option gives a person. There are none if the room shares out no work."""
+    tasks = list(_list_tasks(asked, winner, person, zone))
+    if asked.tasks and not tasks:
+        return ["You have no task."]
+
+    lines = [task.describe() for task in tasks]
+    if len(tasks) > 1 and all(task.hours for task in tasks):
+        total = sum(task.hours or 0 for task in tasks)
+        lines.append(f"That is {_format_hours(total)} in all.")
+    return lines
 
 
 def _list_tasks(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> Iterator[_OwnTask]:

@@ -1279,7 +1279,7 @@ class NotificationOut(Model):
     link: str
     """The URL fragment of the web page to open."""
     proposal: NotifiedProposal | None
-    """What you can agree to, if the kind is `proposed`."""
+    """With `proposals`: what you can agree to, if anything."""
     created_at: datetime
     read: bool
 

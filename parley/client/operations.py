@@ -240,8 +240,10 @@ class Operations:
     def list_notices(self, uid: str) -> list[models.Notice]:
         """List the decisions that went against your veto or an unused limit."""
 
-    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
-    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset", "proposals"])
+    def list_notifications(
+        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, proposals: bool = NOT_GIVEN
+    ) -> models.Inbox:
         """List a person's notifications. Answered questions and replaced results are left out."""
 
     @operation("POST", "/people/{uid}/notifications/read")

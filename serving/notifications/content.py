@@ -74,11 +74,15 @@ class NotificationContent(Value):
 
 
 async def describe_notification(
-    notification: Notification, room: ListedRoom | None, registry: Registry, journal: PostgresJournal, timezone: str
+    notification: Notification,
+    room: ListedRoom | None,
+    registry: Registry,
+    journal: PostgresJournal | None,
+    timezone: str,
 ) -> NotificationContent | None:
     """Return a notification's heading, title, text and link, or None if it has just ceased to apply.
 
-    Times are given in the IANA zone `timezone`.
+    Times are given in the IANA zone `timezone`. With a `journal`, a proposal is read in full from its room's events.
     """
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
@@ -88,7 +92,7 @@ async def describe_notification(
 
     if room is None:
         return None
-    if notification.kind == "proposed":
+    if notification.kind == "proposed" and journal:
         is_guest = notification.project not in await registry.get_memberships(notification.person)
         reader = Reader(notification.person, insider=True, is_guest=is_guest)
         events = await journal.read_room(room.stream)  # Its summary has no words of an open debate.
@@ -156,6 +160,9 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
             return "Question for you", _ACCEPT
         case "question":
             return "Question for you", _describe_wait(summary.closes_at, timezone)
+        case "proposed":
+            lead = f"In the lead: {summary.winner}." if summary.winner else "The twins have made a proposal."
+            return "Proposed", "\n".join([lead, *summary.work.get(person, ())])
         case "deadline":
             return "Deadline near", _describe_wait(summary.closes_at, timezone)
         case "reopened":

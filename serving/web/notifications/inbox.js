@@ -74,7 +74,7 @@ function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
   const sendAgreement = async () => {
     try {
       await agree(room_id, me.uid, proposal.option);
-      await markRead(me, { room_id });
+      await markRead(me, { room_id, kind: "invited" });
     } finally {
       navigate(); // After a refusal too, since something else may lead by now.
     }
@@ -107,7 +107,7 @@ function announces(notification, questions) {
 /** @param {ViewContext} context */
 export async function inboxView({ me }) {
   const [inbox, settings] = await Promise.all([
-    get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
+    get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, proposals: true }),
     renderEmailSettings(me),
   ]);
   const proposals = h(".stack.questions");
@@ -142,7 +142,7 @@ export async function inboxView({ me }) {
       more,
       notifications.length === PAGE_SIZE &&
         button("Show older", () =>
-          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset }).then(append),
+          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset, proposals: true }).then(append),
         ),
     );
   };

@@ -68,18 +68,18 @@ def test_a_notice_names_the_task_and_takes_the_agreement(server: RunningServer, 
             notice.text for notice in client.api.list_notifications(fay).notifications if notice.kind == kind
         )
 
-    wait_for(lambda: read_notices("proposed"), "Fay is told what the twins propose")
+    assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("proposed"), "Fay is told the proposal")
     tab.open_as(fay, f"{server.url}/#/rooms/{room['room_id']}")
-    expect(tab.record.get_by_role("list", name="For you")).to_have_text("You have cooking, 3 hours.")
+    expect(tab.record.get_by_role("list", name="For you")).to_have_text("You have “cooking”, 3 hours.")
     tab.expect_text("Your answer")
     tab.check_layout("proposed")
 
     tab.follow("Inbox")
     card = tab.page.get_by_role("group", name=f"Proposed: {question}")
-    expect(card).to_contain_text("You have cooking, 3 hours.")
+    expect(card).to_contain_text("You have “cooking”, 3 hours.")
     tab.check_layout("inbox-proposal")
     tab.press("Agree", card)
     expect(card).to_have_count(0)
 
     client.api.agree(room["room_id"], gil, option=room["result"]["winner"]["id"])
-    assert "You have cooking, 3 hours." in wait_for(lambda: read_notices("decided"), "Fay is told the decision")
+    assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("decided"), "Fay is told the decision")

@@ -67,11 +67,11 @@ async def test_everybody_reads_only_their_own_tasks() -> None:
     ]
     poll = Poll(group, await group.decide(issues=tasks, question="Who does what?", expected=3))
 
-    assert (await poll.read("ana")).you.for_you == ["You have cooking, 3 hours."]
+    assert (await poll.read("ana")).you.for_you == ["You have “cooking”, 3 hours."]
     assert (await poll.read("cem")).you.for_you == ["You have no task."]
     assert (await poll.read("outsider")).you.for_you == []
     notice = describe_proposal(await group.view(poll.room, "ben"), "UTC")
-    assert notice.text.endswith("\nYou have driving, 1 hour.")
+    assert notice.text.endswith("\nYou have “driving”, 1 hour.")
 
 
 @pytest.mark.parametrize(
@@ -96,4 +96,4 @@ async def test_an_open_secret_poll_tells_nobody_their_part() -> None:
     assert (await poll.read("ana")).you.for_you == []
 
     await poll.submit(CloseRequested())
-    assert (await poll.read("ana")).you.for_you == ["You have cooking."]
+    assert (await poll.read("ana")).you.for_you == ["You have “cooking”."]
