@@ -11,12 +11,12 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-__all__ = ["Answer", "Decision", "Twin", "decide"]
+__all__ = ["Answer", "Decision", "Recommendation", "Room", "Twin", "decide"]
 
 _LIBRARY_PACKAGES = ("actors", "graph", "ingestion", "memory", "negotiation", "scenarios")
 
 if TYPE_CHECKING:
-    from scenarios.library import Answer, Decision, Twin, decide
+    from scenarios.library import Answer, Decision, Recommendation, Room, Twin, decide
 else:
 
     def __getattr__(name: str) -> object:

@@ -6,6 +6,8 @@ rejection of stale epochs, and of a submission that crosses the closing of its r
 
 import time
 from collections.abc import Callable, Sequence
+from itertools import chain
+from typing import NamedTuple
 
 from parley.errors import ClosingConflict, Fenced
 from parley.events import JournalEvent
@@ -73,6 +75,14 @@ class VolatileLeases:
             raise Fenced(f"epoch {fence.epoch} of {fence.address} is stale: {owner} holds {epoch}")
 
 
+class SharedStream(NamedTuple):
+    """A stream that is in several journals, as a library twin's is in those of its rooms. Nothing is copied."""
+
+    address: str
+    events: list[StoredEvent]
+    by_key: dict[str, StoredEvent]
+
+
 class VolatileJournal:
     """An in-memory implementation of `actors.dependencies.ChatJournal`."""
 
@@ -80,13 +90,22 @@ class VolatileJournal:
         self._clock = clock
         self._leases = leases
         self._streams: dict[str, list[StoredEvent]] = {}
-        self._by_key: dict[tuple[str, str], StoredEvent] = {}
+        self._by_key: dict[str, dict[str, StoredEvent]] = {}  # by stream
+
+    def share(self, stream: str) -> SharedStream:
+        """Return one of the streams, for another journal to `attach`."""
+        return SharedStream(stream, self._streams.setdefault(stream, []), self._by_key.setdefault(stream, {}))
+
+    def attach(self, shared: SharedStream) -> None:
+        """From now on, read and append to another journal's stream as if it were this one's."""
+        self._streams[shared.address] = shared.events
+        self._by_key[shared.address] = shared.by_key
 
     def restore(self, events: Sequence[StoredEvent]) -> None:
         """Fill an empty journal with the events of another, each with its version, time and transaction."""
         for stored in events:
             self._streams.setdefault(stored.stream, []).append(stored)
-            self._by_key[stored.stream, stored.key] = stored
+            self._by_key.setdefault(stored.stream, {})[stored.key] = stored
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
@@ -120,7 +139,7 @@ class VolatileJournal:
 
         A submission conflicts with the room's closing, and a result with any submission.
         """
-        if (new.stream, new.key) in self._by_key:
+        if new.key in self._by_key.get(new.stream, {}):
             return False
 
         stream = self._streams.get(new.stream, [])
@@ -134,14 +153,14 @@ class VolatileJournal:
 
     def _write(self, new: NewEvent, transaction_id: str) -> StoredEvent:
         """Store an event unless its key is known, and return the stored one."""
-        known = self._by_key.get((new.stream, new.key))
+        known = self._by_key.get(new.stream, {}).get(new.key)
         if known is not None:
             return known
 
         stream = self._streams.setdefault(new.stream, [])
         stored = new.to_stored(version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id)
         stream.append(stored)
-        self._by_key[new.stream, new.key] = stored
+        self._by_key.setdefault(new.stream, {})[new.key] = stored
         return stored
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[StoredEvent]:
@@ -203,7 +222,8 @@ class VolatileJournal:
 
     async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this ID from any stream, or None."""
-        return next((stored for stored in self._by_key.values() if str(stored.id) == id), None)
+        events = chain.from_iterable(self._streams.values())
+        return next((stored for stored in events if str(stored.id) == id), None)
 
     async def find(self, stream: str, key: str) -> StoredEvent | None:
         """Return the stream's event with this natural key, or None.
@@ -211,7 +231,7 @@ class VolatileJournal:
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        return self._by_key.get((stream, key))
+        return self._by_key.get(stream, {}).get(key)
 
 
 def _get_subject(event: Explained | ChoiceMade) -> str:

@@ -12,6 +12,7 @@ import numpy as np
 from actors.chat.confirmation import LIMITS_LINK
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
+from actors.learning import ChoiceLearner
 from actors.matching.job import build_matcher
 from actors.profile.corrections import build_correction
 from actors.profile.memories import as_stored
@@ -27,6 +28,7 @@ from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import get_item_id
 from ingestion.extraction.grounding import IndexedText, Segment
 from ingestion.extraction.job import build_extractor
+from ingestion.extraction.privacy import is_private
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
 from negotiation.advice import AdviceReader
@@ -40,6 +42,7 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
+from parley.profile.decisions import OwnChoice
 from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
@@ -343,16 +346,27 @@ class VolatileTwin:
         message = await self.build_message(text, "chat", self.tick())
         await self.journal.append([message], new_transaction())
         answer = await self.twin.reply("chat", message.event.message_id)
-        if waiting := list(self.twin.memory.fold.state.unextracted):  # A server's queue would read them.
-            with suppress(LlmError):  # The answer has said that they wait.
-                await self.twin.memory.read_messages(waiting)
-        await self.twin.memory.observe([])
+        with suppress(LlmError):  # The answer has said that it waits.
+            await self.read_waiting()
 
         recorded = await self.twin.memory.recorder.report(str(message.id))
         is_first_unread = self.twin.memory.fold.state.unread.covers_messages and not had_unread
         if is_first_unread or LIMITS_LINK in answer.links:  # Otherwise the chat has handled these sentences.
             self.unread += [text[start:end] for start, end in recorded.unread]
         return answer
+
+    async def learn_choice(self, choice: OwnChoice) -> None:
+        """Journal a choice in place of any earlier one on its matter, and read its reason. Raises LlmError."""
+        await self.append(await build_learner(self.journal, [self]).build_choice_events(self.person.uid, choice))
+        await self.read_waiting()
+
+    async def read_waiting(self) -> None:
+        """Read the messages, comments and reasons that a server's queue would read. Raises LlmError."""
+        memory = self.twin.memory
+        await memory.observe([])
+        if waiting := list(memory.fold.state.unextracted):
+            await memory.read_messages(waiting)
+            await memory.observe([])
 
     async def get_person(self, uid: str) -> Author:
         """Return the only person whom the twin knows."""
@@ -365,6 +379,16 @@ class VolatileTwin:
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the ID of `PROJECT`."""
         return frozenset([PROJECT.id])
+
+
+def build_learner(journal: VolatileJournal, twins: Sequence[VolatileTwin]) -> ChoiceLearner:
+    """Return what lets these twins learn from votes and choices, through a journal that has their streams."""
+    by_uid = {twin.person.uid: twin for twin in twins}
+
+    async def next_time(uid: str) -> datetime:
+        return by_uid[uid].tick()
+
+    return ChoiceLearner(journal, twins[0].clock, next_time, is_private)
 
 
 def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:

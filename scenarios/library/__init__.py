@@ -4,7 +4,8 @@ The product's twin and room run in this process, on stores in memory, with the L
 Calls block. Users import these names from `parley`.
 """
 
-from scenarios.library.room import Decision, decide
+from scenarios.library.advice import Recommendation
+from scenarios.library.room import Decision, Room, decide
 from scenarios.library.twin import Answer, Twin
 
-__all__ = ["Answer", "Decision", "Twin", "decide"]
+__all__ = ["Answer", "Decision", "Recommendation", "Room", "Twin", "decide"]

@@ -1,7 +1,7 @@
 """How the library reports a problem: as one of Python's own errors, or as a warning."""
 
 import warnings
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -26,6 +26,13 @@ def explain_bad_input() -> Generator[None]:
         if error.what_to_do:
             message = f"{message.rstrip('.')}: {error.what_to_do}"
         raise ValueError(message) from error
+
+
+def list_options(options: Iterable[str] | None) -> list[str]:
+    """Return the caller's options as a list. Raises TypeError for one string, which would give its letters."""
+    if isinstance(options, str):
+        raise TypeError('Give the options as a list: options=["satay", "pizza"].')
+    return list(options or ())
 
 
 def warn(message: str) -> None:

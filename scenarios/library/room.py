@@ -1,44 +1,41 @@
-"""The library's group decisions."""
+"""The library's group decisions: twins `decide` alone, or propose to their people in a `Room`."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from statistics import mode
 from textwrap import indent
 from typing import override
 
-from negotiation.audit import AuditedParticipant
-from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import RoomJournal
-from negotiation.mediator_llm import build_mediator
-from negotiation.parsing.job import build_parser
-from negotiation.record import build_record, format_markdown
-from negotiation.room import Room
+from actors.profile.citations import cite_entries
+from negotiation.commands import Agree, AnswerQuestion, CastVote, Command, PostComment
+from negotiation.config import RoomRequest
+from negotiation.outcomes.turnout import list_answered
+from negotiation.record import format_markdown
+from negotiation.reopening import Role
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, Visibility
-from parley.errors import LlmError
-from parley.identity import new_transaction
+from negotiation.view import RoomView
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.rooms.ballots import Rating
-from parley.rooms.config import RoomConfig
+from parley.rooms.outcomes import Question
 from parley.rooms.question import format_option
-from scenarios.library.problems import explain_bad_input, warn
-from scenarios.library.runtime import VolatileSetAside, build_model, cache_responses, run_blocking
+from parley.rooms.submissions import CloseRequested, Reopened
+from scenarios.library.advice import get_score
+from scenarios.library.host import VolatileRoomHost
+from scenarios.library.problems import explain_bad_input, list_options
+from scenarios.library.runtime import run_blocking
 from scenarios.library.twin import Twin
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import PROJECT
 
 
 @dataclass(frozen=True, repr=False)
 class Decision:
-    """What a room decided. It prints as its debate and its record.
+    """What a room decided or, while it is open, what leads. It prints as its debate and its record.
 
     Attributes:
         winner: The label of the winning option, or None if there is none. The record says how firm it is.
         debate: What the twins said, as plain text.
         record: The decision, its reasons and what was rejected, as Markdown.
         ratings: The sealed ballots, which no participant sees: by name and option, a score from 0 to 5, or None if
-            the twin does not know. A veto is 0.
+            the twin does not know. A veto is 0. A person's own vote replaces their twin's score.
         history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
     """
 
@@ -81,24 +78,151 @@ def decide(
         ValueError: The request is invalid, or the twins were made with different settings.
         LlmError: The LLM was unavailable, or could not read the question.
     """
-    _check_twins(twins)
-    if isinstance(options, str):
-        raise TypeError('Give the options as a list: options=["satay", "pizza"].')
-    load_rule(rule)  # An unknown rule fails here, before any LLM is asked.
-
     with explain_bad_input():
-        choices = [OptionRequest(label=label) for label in options or ()]
-        request = RoomRequest(
-            project=PROJECT.id,
-            question=question,
-            participants=[twin.core.person.uid for twin in twins],
-            issues=[IssueRequest(name="choice", options=choices)] if choices else [],
-            rule=rule,
-            seed=seed,
-        )
-        config = run_blocking(_configure_room(request, twins, context))
-        history = run_blocking(_hold_room(config, twins))
-        return _build_decision(history)
+        request = _build_request(question, twins, options, rule, seed)
+        host = VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
+        return _build_decision(run_blocking(host.open(request, context)))
+
+
+class Room:
+    """A decision that waits for people. The twins debate at once, and you then act for each person, and as organiser.
+
+    It takes the arguments of `decide`, with at least two twins, and closes by itself once everybody has answered.
+    A twin learns from its person's votes, comments and answers, and books a decided time. What it is told elsewhere
+    counts the next time that you use the open room.
+
+    Every method raises `ValueError` if the room does not take its input, and `LlmError` if the LLM is unavailable.
+    It is safe to repeat the call.
+    """
+
+    def __init__(
+        self,
+        question: str,
+        twins: Sequence[Twin],
+        *,
+        options: Sequence[str] = (),
+        context: str = "",
+        rule: str = "star",
+        seed: int = 0,
+    ) -> None:
+        with explain_bad_input():
+            request = _build_request(question, twins, options, rule, seed)
+            if len(twins) < 2:
+                raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
+
+            self._twins = tuple(twins)
+            self._host = VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
+            run_blocking(self._host.open(request.replace(expected=len(twins)), context))
+
+    @property
+    def decision(self) -> Decision:
+        """What leads now or, once the room is closed, what was decided."""
+        return _build_decision(self._refresh())
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the room still takes votes."""
+        return self._refresh().status == "open"
+
+    @property
+    def waiting_for(self) -> list[Twin]:
+        """The twins whose people have yet to answer the open room, or are asked again because something else leads."""
+        history = self._refresh().history
+        result = history.current.result
+        if history.status != "open" or result is None:
+            return []
+        answered = list_answered(history, history.current, result)
+        return [twin for twin in self._twins if twin.core.person.uid not in answered]
+
+    def agree(self, twin: Twin) -> None:
+        """Say the person's own yes to what leads. It is refused if a twin has learnt something that changes that."""
+        uid = self._get_uid(twin)
+        result = run_blocking(self._host.view()).shown.result
+        if result is None or result.winner is None:
+            raise ValueError("Nothing leads yet. Use `room.vote`, or see `room.list_questions`.")
+        self._submit(Agree(uid, result.winner.id))
+
+    def vote(self, twin: Twin, choice: str | Mapping[str, float], *, why: str = "") -> None:
+        """Cast the person's own vote, in place of their twin's ratings and of any earlier vote.
+
+        Args:
+            choice: Their favourite's label, or scores from 0 to 5 by label. An unscored option is left to their twin.
+            why: Their reason, which only their twin reads.
+        """
+        uid = self._get_uid(twin)
+        if isinstance(choice, str):
+            self._submit(CastVote(uid, option=choice, why=why))
+        elif isinstance(choice, Mapping) and choice:
+            self._submit(CastVote(uid, scores=choice, why=why))
+        else:
+            raise ValueError('Give a favourite or scores: room.vote(ana, "pizza") or room.vote(ana, {"pizza": 4}).')
+
+    def comment(self, twin: Twin, text: str) -> None:
+        """Post the person's own words for all to read. In an open room, the twins then debate again."""
+        if not (isinstance(text, str) and text.strip()):
+            raise ValueError('Give a comment: room.comment(ana, "I can drive.").')
+        self._submit(PostComment(self._get_uid(twin), text))
+
+    def list_questions(self, twin: Twin) -> list[Question]:
+        """List what the room asks the person. Each has a `text`, its `answers`, and their own words as `evidence`."""
+        questions: list[Question] = []
+        for question in self._refresh().history.list_open_questions(self._get_uid(twin)):
+            cited = {id for part in question.parts for id in part.evidence}
+            entries = [entry for entry in twin.profile.entries if entry.id in cited]
+            questions.append(question.replace(evidence=cite_entries(entries)))
+        return questions
+
+    def answer(self, question: Question, answer: str) -> None:
+        """Give a person's answer to one of `list_questions`. One about a limit reopens a closed room.
+
+        Args:
+            answer: One of its `answers`, or any words if it has none. If it asks for ratings, give one for each of its
+                `parts`, such as "yes, no, 3".
+        """
+        if not (isinstance(question, Question) and isinstance(answer, str)):
+            raise TypeError('Give a question and a text: room.answer(room.list_questions(ana)[0], "yes").')
+        self._submit(AnswerQuestion(question.person, question.id, answer))
+
+    def close(self) -> Decision:
+        """Close the room, and return its decision. Twins stand in for those who have not answered."""
+        return _build_decision(self._submit(CloseRequested()))
+
+    def reopen(self) -> None:
+        """Open a closed room again, until you `close` it."""
+        self._submit(Reopened(stays_open=True), reopen_as="organiser")
+
+    @override
+    def __repr__(self) -> str:
+        return repr(self.decision)
+
+    def _get_uid(self, twin: Twin) -> str:
+        """Return the ID of a participant. Raises ValueError for anything else, also for a copy of their twin."""
+        if twin not in self._twins:
+            names = ", ".join(participant.name for participant in self._twins)
+            raise ValueError(f"Give one of the Twin objects with which this room was opened: those of {names}.")
+        return twin.core.person.uid
+
+    def _refresh(self) -> RoomView:
+        return run_blocking(self._host.refresh())
+
+    def _submit(self, command: Command, reopen_as: Role | None = None) -> RoomView:
+        with explain_bad_input():
+            return run_blocking(self._host.submit(command, reopen_as))
+
+
+def _build_request(question: str, twins: Sequence[Twin], options: Sequence[str], rule: str, seed: int) -> RoomRequest:
+    """Check the arguments of `decide`, before any LLM is asked, and return them as a request for a room."""
+    _check_twins(twins)
+    load_rule(rule)
+    choices = [OptionRequest(label=label) for label in list_options(options)]
+    return RoomRequest(
+        project=PROJECT.id,
+        question=question,
+        participants=[twin.core.person.uid for twin in twins],
+        issues=[IssueRequest(name="choice", options=choices)] if choices else [],
+        rule=rule,
+        seed=seed,
+    )
 
 
 def _check_twins(twins: Sequence[Twin]) -> None:
@@ -111,62 +235,15 @@ def _check_twins(twins: Sequence[Twin]) -> None:
         raise ValueError("Give each twin once, and each a name of its own.")
 
 
-async def _configure_room(request: RoomRequest, twins: Sequence[Twin], context: str) -> RoomConfig:
-    """Read the question into issues and options, and return the configuration of a new room for it."""
-    settings = twins[0].settings
-    people = [twin.core.person for twin in twins]
-    environment = RoomEnvironment(
-        room=new_transaction(),
-        names={person.uid: person.name for person in people},
-        asked_at=settings.clock.now(),
-        timezone=mode(person.timezone for person in people),
-        context=[context] if context else [],
-        description=context,
-        answer_s=settings.room.answer_s,
-        deadline_s=LLM_DEADLINE_S,
-        model=settings.llm.name if settings.llm else None,
-    )
-
-    parser = build_parser(build_model(settings, VolatileSetAside()))
-    parsed = await parser.parse(make_parse_request(request, environment))
-    return build_room_config(request, environment, parsed).replace(paired_draws=True)
-
-
-async def _hold_room(config: RoomConfig, twins: Sequence[Twin]) -> RoomHistory:
-    """Let the twins debate and vote in a room in memory, and return its history.
-
-    Raises `LlmError` if the LLM became unavailable, and warns if it gave an unusable answer.
-    """
-    room_id = config.proposal.room
-    clock = twins[0].settings.clock
-    leases = VolatileLeases()
-    journal = RoomJournal(room_id, VolatileJournal(clock, leases), leases, clock, owner="library")
-    participants = {twin.core.person.uid: AuditedParticipant(twin.core.twin, twin.core.journal) for twin in twins}
-    mediator = build_mediator(build_model(twins[0].settings, VolatileSetAside()))
-
-    with cache_responses(room_id):
-        result = await Room(config, participants, journal, mediator=mediator).run()
-
-    if result.llm_failure == "unavailable":
-        raise LlmError("The LLM became unavailable during the debate. Test it with: parley doctor")
-    if result.llm_failure:
-        warn("The LLM gave an unusable answer, so the decision may lack a position, a ballot or the mediator's text.")
-    return journal.history
-
-
-def _build_decision(history: RoomHistory) -> Decision:
-    """Present a finished room as a member of its project reads it, and add the sealed ballots."""
-    reader = Reader(insider=True)
-    issues = history.get_config().proposal.issues
-    result = history.current.result
-    messages = Visibility(history, reader).list_messages()
-
+def _build_decision(view: RoomView) -> Decision:
+    """Present a room as its organiser reads it, and add the sealed ballots."""
+    state = view.build_state()
     return Decision(
-        winner=format_option(result.winner, issues) if result and result.winner else None,
-        debate="\n".join(message.describe() for message in messages),
-        record=format_markdown(build_record(history, reader)),
-        ratings=_collect_ratings(history),
-        history=history,
+        winner=state.winner,
+        debate="\n".join(message.describe() for message in state.conversation),
+        record=format_markdown(state.record),
+        ratings=_collect_ratings(view.history),
+        history=view.history,
     )
 
 
@@ -178,12 +255,5 @@ def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]
     ratings: dict[str, dict[str, float | None]] = {}
     for person, ballot in history.current.counted.items():
         name = question.get_name(person)
-        ratings[name] = {labels[rating.option]: _get_score(rating) for rating in ballot.ratings}
+        ratings[name] = {labels[rating.option]: get_score(rating) for rating in ballot.ratings}
     return ratings
-
-
-def _get_score(rating: Rating) -> float | None:
-    """Return a rating's score: 0 for a veto, and None if the twin does not know."""
-    if rating.veto:
-        return 0.0
-    return None if rating.basis == "unknown" else rating.score

@@ -67,9 +67,9 @@ async def lift_accepted(settings: Settings, refused: SetAsideStore) -> None:
 
 
 @contextmanager
-def cache_responses(room_id: str) -> Generator[None]:
-    """Reuse the LLM's responses within the block, as a server does within a room. The next room asks afresh."""
-    with bind_scope(twin=room_id), bind_variable(_RESPONSES, {}):  # Only a request with an owner is cached.
+def cache_responses(room_id: str, responses: dict[str, str]) -> Generator[None]:
+    """Keep and reuse a room's `responses` within the block, as a server does. The next room asks afresh."""
+    with bind_scope(twin=room_id), bind_variable(_RESPONSES, responses):  # Only a request with an owner is cached.
         yield
 
 

@@ -16,14 +16,16 @@ from ingestion.folders import list_files
 from negotiation.names import quote_unsafe_name
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
-from parley.identity import UID_PATTERN, derive_id
+from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.people import Person
 from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
+from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
-from scenarios.library.problems import explain_bad_input, warn
+from scenarios.library.advice import Recommendation
+from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import VolatileSetAside, build_model, lift_accepted, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 from scenarios.volatile_import import ParsedFile, parse_upload
@@ -190,6 +192,27 @@ class Twin:
 
         receipts = tuple(receipt.replace(text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
         return Answer(_omit_the_page(answer.text), answer.evidence, receipts)
+
+    def recommend(self, question: str, options: Sequence[str] = ()) -> Recommendation:
+        """Rank options for the person, from all that the twin knows. It proposes its own if none are named.
+
+        Raises:
+            TypeError: `options` is one string.
+            ValueError: The question is empty.
+            LlmError: The LLM failed.
+        """
+        if not (isinstance(question, str) and question.strip()):
+            raise ValueError('Give a question: twin.recommend("Dinner tonight?", ["satay", "pizza"]).')
+
+        with explain_bad_input():
+            request = RecommendationRequest(
+                id=new_transaction(),
+                context=question,
+                options=list_options(options) or None,
+                project=None,
+                asked_at=self.core.clock.now(),
+            )
+            return Recommendation(self.core, run_blocking(self.core.twin.recommend(request)))
 
     def as_agent(self, name: str | None = None, *, description: str | None = None) -> "TwinAgent":
         """Return a new AutoGen agent that speaks for the person in your own group chat.

@@ -5,7 +5,7 @@ import re
 from collections.abc import AsyncGenerator, Sequence
 from typing import Any
 
-from parley.errors import LlmRefusal
+from parley.errors import LlmRefusal, LlmUnavailable
 from parley.ports import ChatMessage
 from parley.records import Value
 from tests.fakes.agreeable import AgreeableScript
@@ -47,11 +47,14 @@ class PhraseModel:
     def __init__(self) -> None:
         self.requests: list[tuple[str | None, str]] = []
         self.refused: str | None = None
+        self.unavailable_for: set[str] = set()  # schemas
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         name = schema.__name__ if schema else None
         prompt = "\n".join(message.content for message in messages if message.role == "user")
         self.requests.append((name, prompt))
+        if name in self.unavailable_for:
+            raise LlmUnavailable("The LLM is down.")
         if self.refused and self.refused in prompt:
             raise LlmRefusal("Filtered.")
         return json.dumps(write_scripted_answer(name, prompt)) if name else "Noted. [chat]"

@@ -63,10 +63,15 @@ def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_fo
     assert [file.name for file in tmp_path.iterdir()] == ["ten_lines.py"]
 
 
-def test_the_examples_of_the_page_run_in_turn(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_examples_of_the_page_print_what_their_comments_say(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("PARLEY_ENV_FILE", "")
     monkeypatch.chdir(tmp_path)
-    exec("\n".join(list_blocks("python")), {})
+    code = "\n".join(list_blocks("python"))
+    checked, checks = re.subn(r"print\((.*)\)  # (\w+).*", r"assert str(\1) == '\2'", code)
+    assert checks
+    exec(checked, {})
 
 
 def run_notebook() -> nbformat.NotebookNode:

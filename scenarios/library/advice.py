@@ -1,0 +1,53 @@
+"""A twin's advice to its own person, and the choice from which it learns."""
+
+from typing import override
+
+from actors.rating.advice_text import describe_advice, summarise_advice
+from actors.rating.recommendation import record_choice
+from parley.rooms.ballots import BaseRating
+from parley.rooms.recommendations import RecommendationRecord
+from scenarios.library.problems import explain_bad_input
+from scenarios.library.runtime import run_blocking
+from scenarios.volatile_twin import VolatileTwin
+
+
+class Recommendation:
+    """What a twin advises. It prints with its reasons, which are for its person alone.
+
+    Attributes:
+        best: The recommended option. None if the twin does not know, or if everything is ruled out.
+        scores: By option, best first: a score from 0 to 5, or None if the twin does not know. A veto is 0.
+        record: The same in full, with each option's evidence and its checks against the person's limits.
+    """
+
+    def __init__(self, twin: VolatileTwin, record: RecommendationRecord) -> None:
+        self._twin = twin
+        self.record = record
+        self.best = record.recommended.label if record.recommended else None
+        self.scores = {advice.label: get_score(advice.rating) for advice in record.advice}
+
+    def choose(self, option: str, *, why: str = "") -> None:
+        """Tell the twin which option its person took, and why, so that it learns. Choosing again replaces that.
+
+        Raises:
+            ValueError: The option is not among `scores`.
+            LlmError: The choice counts, but the LLM could not read the reason. Repeat the call.
+        """
+        labels = {label.casefold(): label for label in self.scores}
+        label = labels.get(str(option).strip().casefold())
+        if label is None:
+            raise ValueError(f"{option!r} is not one of {list(self.scores)}. To choose it, ask with it in `options`.")
+
+        with explain_bad_input():
+            run_blocking(self._twin.learn_choice(record_choice(self.record, label, why, self._twin.tick())))
+
+    @override
+    def __repr__(self) -> str:
+        return "\n".join([summarise_advice(self.record), *map(describe_advice, self.record.advice)])
+
+
+def get_score(rating: BaseRating) -> float | None:
+    """Return a rating's score: 0 for a veto, and None if the twin does not know."""
+    if rating.veto:
+        return 0.0
+    return None if rating.basis == "unknown" else rating.score
