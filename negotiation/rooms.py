@@ -188,12 +188,13 @@ class Rooms:
         related: list[NewEvent] = []
 
         if vote := command.read_vote(history, events):
-            related += self._build_posted_reason(history, vote)
-            if not related and (original := command.find_cast(history, vote)):
+            posted = self._build_posted_reason(history, vote)
+            if not posted and (original := command.find_cast(history, vote)):
                 return _write_receipt(original, vote.submission)
             with suppress(RequestError):
                 related += build_input_events(history, vote.submission, self._clock)
                 receipt = _write_receipt(related[-1], vote.submission)
+            related += posted
             related += await self._learn(history, vote)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:

@@ -70,6 +70,15 @@ async def test_a_retry_adds_nothing_but_a_return_to_an_earlier_vote_does(group: 
     assert len(await list_choices(group, "ana")) == 3
 
 
+async def test_a_newcomers_posted_reason_follows_their_vote(group: Group, rooms: Rooms, room: str) -> None:
+    """Otherwise the vote would overrule a limit that its own reason states."""
+    vote = CastVote("cleo", option="Sushi", why="No sesame for me.", post_why=True)
+    await rooms.submit(room, TakeSeat(Joined(person="cleo", name="Cleo"), vote=vote))
+
+    submissions = (await group.get_history(room)).get_submissions()
+    assert [submission.kind for submission in submissions.get_own("cleo").values()] == ["join", "vote", "comment"]
+
+
 async def test_a_vote_needs_a_seat(rooms: Rooms, room: str) -> None:
     with pytest.raises(NotSeated):
         await rooms.submit(room, CastVote("cleo", option="Sushi"))
