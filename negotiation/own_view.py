@@ -1,18 +1,20 @@
 """What a room holds of one reader's own, which nobody else may see."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import datetime
 
 from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings
 from negotiation.messages import write_withdrawal
-from negotiation.outcomes.responses import find_response
+from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
 from negotiation.people.ballot_form import BallotProposal, BallotSection, Ratings
 from negotiation.people.config_changes import was_removed
+from negotiation.people.counted import apply_own_vote
+from negotiation.people.own_vote import OwnVote
 from negotiation.reopening import Role, may_reopen
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.options import Option
-from parley.rooms.ballots import Rating
+from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.question import RoomQuestion
@@ -46,6 +48,18 @@ class OwnView:
     def ballot_version(self) -> int:
         """How often the options have been edited."""
         return self._history.get_submissions().version
+
+    @property
+    def is_asked_again(self) -> bool:
+        """Whether they have answered before, but not on what leads now."""
+        return is_asked_again(self._history, self._person)
+
+    def find_unanswered_leader(self) -> Option | None:
+        """Return what leads, if they have a seat, have yet to answer, and may see it."""
+        has_seat = self._person in self._history.get_config().proposal.participants
+        if not has_seat or find_response(self._history, self._person) != "none":
+            return None
+        return Visibility(self._history, self._reader).publish_option(find_leader(self._history))
 
     def may_reopen(self, role: Role, now: datetime) -> bool:
         """Return whether the room is closed, and this role alone lets them reopen it."""
@@ -84,6 +98,44 @@ class OwnView:
                 if rating is not None and candidate.id not in lost:
                     rated.append((issue.name, candidate.label, rating))
         return rated
+
+    def find_counted_ballot(self) -> CountedBallot | None:
+        """Return their ballot as the latest published result counted it, if it did."""
+        count = self._history.published
+        return count.counted.get(self._person) if count else None
+
+    def split_by_issue(self, options: Mapping[str, Rating]) -> Mapping[str, Rating]:
+        """Return their ratings by "issue: candidate", in place of those on whole `options`, as people mark them.
+
+        Combinations stay if they scored them, or if they are ruled out for a reason that no part has. An open secret
+        poll shows no `options`, so it always gives the parts.
+        """
+        history = self._history
+        person = self._person
+        if not history.completed_rounds:
+            return options
+
+        record = history.last_count
+        proposal = history.build_proposal(record)
+        submissions = history.get_submissions(record)
+        ballot = record.ballots.get(person)
+        has_scores = any(vote.scores for vote in submissions.list_votes(person))
+        if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
+            return options
+
+        ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
+        ratings = ballot.index_ratings()
+        lost = history.find_lost_candidates(record)
+        parts: dict[str, Rating] = {}
+        for issue in proposal.issues:
+            for candidate in issue.candidates:
+                key = (issue.name, candidate.id)
+                if key in ratings and candidate.id not in lost:
+                    parts[f"{issue.name}: {candidate.label}"] = ratings[key]
+
+        explained = {rating.veto.evidence_id for rating in parts.values() if rating.veto}
+        vetoes = {label: rating.veto for label, rating in options.items() if rating.veto}
+        return parts | {label: options[label] for label, veto in vetoes.items() if veto.evidence_id not in explained}
 
     def list_vetoes(self) -> list[VetoRecord]:
         """List their vetoes in the latest published result, without those of withdrawn options."""

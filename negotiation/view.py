@@ -164,18 +164,18 @@ class RoomState(_Shown):
 class RoomView:
     """One room as one reader may see it.
 
-    Its `events` and `history` hold every ballot and every hidden word, so they are not for the reader.
+    The events and the state behind it hold every ballot and every hidden word, so it hands out neither.
     """
 
     def __init__(self, events: Sequence[StoredEvent], reader: Reader | None = None) -> None:
-        self.events = events
-        self.history = RoomHistory(events)
+        self._events = events
+        self._history = RoomHistory(events)
         self.reader = reader or Reader()
 
     @cached_property
-    def shown(self) -> Visibility:
+    def _shown(self) -> Visibility:
         """The filter that decides which of the room's options, messages, votes and results the reader sees."""
-        return Visibility(self.history, self.reader)
+        return Visibility(self._history, self.reader)
 
     @property
     def id(self) -> str:
@@ -185,82 +185,82 @@ class RoomView:
     @property
     def config(self) -> RoomConfig:
         """The current configuration, for the server's checks. The reader gets the one in `build_state`."""
-        return self.history.get_config()
+        return self._history.get_config()
 
     @property
     def opening(self) -> RoomConfig:
         """The configuration with which the room opened, likewise for the server."""
-        return self.events[0].narrow(RoomOpened).event.config
+        return self._events[0].narrow(RoomOpened).event.config
 
     @property
     def status(self) -> RoomStatus:
         """Where the room is in its lifecycle."""
-        return self.history.status
+        return self._history.status
 
     @property
     def version(self) -> int:
         """The stream version of the room's last event."""
-        return self.history.version
+        return self._history.version
 
     @property
     def changed_at(self) -> datetime:
         """The time of the room's last event."""
-        return self.events[-1].occurred_at
+        return self._events[-1].occurred_at
 
     @property
     def is_settled(self) -> bool:
         """Whether the room has nothing to count."""
-        return self.history.is_settled
+        return self._history.is_settled
 
     @property
     def turnout(self) -> Turnout | None:
         """How many had answered at the last count. None before the first, or if the room waits for nobody."""
-        result = self.history.last_count.result
+        result = self._history.last_count.result
         return result.turnout if result else None
 
     @property
     def own(self) -> OwnView:
         """What the room holds of the reader's own: their ballot, questions and messages."""
-        return OwnView(self.history, self.reader)
+        return OwnView(self._history, self.reader)
 
     async def read_correction(self, issues: Sequence[IssueRequest], parser: QuestionParser) -> Sequence[Issue]:
         """Parse the issues that an organiser would put in place of the room's. Raises RequestError (400, 409)."""
-        correction = await read_correction(self.history, issues, parser)
+        correction = await read_correction(self._history, issues, parser)
         return correction.issues
 
     def rewind_to(self, version: int) -> "RoomView":
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
-        past = RoomView([stored for stored in self.events if stored.version <= version], self.reader)
-        past.history.hide_words_as_in(self.history)
+        past = RoomView([stored for stored in self._events if stored.version <= version], self.reader)
+        past._history.hide_words_as_in(self._history)
         return past
 
     def find_version(self, at: datetime) -> int | None:
         """Return the room's stream version at a time, or None if it did not exist yet."""
-        return max((stored.version for stored in self.events if stored.occurred_at <= at), default=None)
+        return max((stored.version for stored in self._events if stored.occurred_at <= at), default=None)
 
     def recall_decision(self, id: str) -> tuple[DecisionRecord, str]:
         """Return the record and any adopted wording of the closing with this event ID, without what was withdrawn."""
-        closing = next(stored for stored in select(self.events, ResultReached) if str(stored.id) == id)
-        is_current = self.status == "closed" and closing == self.history.current.result_event
+        closing = next(stored for stored in select(self._events, ResultReached) if str(stored.id) == id)
+        is_current = self.status == "closed" and closing == self._history.current.result_event
         then = self if is_current else self.rewind_to(closing.version)
         winner = closing.event.result.winner
         return then.build_record(), winner.wording if winner else ""
 
     def build_record(self) -> DecisionRecord:
         """Return the room's result in words, with the reasons that the reader may see."""
-        return build_record(self.history, self.reader)
+        return build_record(self._history, self.reader)
 
     def describe_for_reader(self, record: DecisionRecord, timezone: str | None = None) -> list[str]:
         """Return sentences on what the decision, or what leads, means for the reader beyond its record's headline."""
-        result = self.shown.round.result
+        result = self._shown.round.result
         person = self.reader.person
         if result is None or person is None or person not in self.config.proposal.participants:
             return []
 
-        winner = result.winner if self.status == "closed" else find_leader(self.history)
-        if self.shown.publish_option(winner) is None:
+        winner = result.winner if self.status == "closed" else find_leader(self._history)
+        if self._shown.publish_option(winner) is None:
             return []
-        asked = self.history.get_config(self.shown.round).proposal
+        asked = self._history.get_config(self._shown.round).proposal
         return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
 
     def build_state(self, timezone: str | None = None) -> RoomState:
@@ -269,8 +269,8 @@ class RoomView:
         Args:
             timezone: The reader's IANA zone, if it is not the room's.
         """
-        history = self.history
-        shown = self.shown
+        history = self._history
+        shown = self._shown
         record = self.build_record()
         config = history.get_config(shown.round)
         latest = history.get_config()
@@ -312,7 +312,7 @@ class RoomView:
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),
             ),
-            follow_up=FollowUp(actions=_list_actions(self.events)),
+            follow_up=FollowUp(actions=_list_actions(self._events)),
             you=YourPart(
                 ballot=shown.find_own_ballot(),
                 response=find_response(history, person),
@@ -325,10 +325,14 @@ class RoomView:
             ),
         )
 
+    def list_options(self) -> list[Option]:
+        """List the options that the reader sees."""
+        return self._shown.options
+
     def label_options(self) -> dict[str, str]:
         """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
-        issues = self.history.get_config(self.shown.round).proposal.issues
-        return {option.id: format_option(option, issues) for option in self.shown.options}
+        issues = self._history.get_config(self._shown.round).proposal.issues
+        return {option.id: format_option(option, issues) for option in self._shown.options}
 
     def list_frames(self, after: int = 0) -> list[tuple[str, Frame | ActionOut | None]]:
         """Return the event stream as (name, frame), without its first `after` events. A hidden one has no frame."""
@@ -340,7 +344,7 @@ class RoomView:
         The stream numbers these, because gaps between journal versions would give away the others.
         """
         observable = []
-        for stored in self.events:
+        for stored in self._events:
             if stored.version in self._posted:
                 observable.append(("message", stored))
             elif self._is_observable(stored):
@@ -358,12 +362,12 @@ class RoomView:
 
         match stored.event:
             case Submitted(submission=submission):
-                person = submission.person if self.shown.shows_author(submission) else None
+                person = submission.person if self._shown.shows_author(submission) else None
                 return SubmissionFrame(at=at, kind=submission.kind, person=person)
             case RoundStarted(number=number):
                 return RoundFrame(at=at, number=number)
             case ResultReached(closed_by=closed_by):
-                result = self.shown.publish_result(self.history.find_record(stored.version))
+                result = self._shown.publish_result(self._history.find_record(stored.version))
                 return ResultFrame(at=at, closed_by=closed_by, **dict(result)) if result else None
             case RoundFailed(code=code, error=error):
                 return FailureFrame(at=at, code=code, error=error)
@@ -385,28 +389,28 @@ class RoomView:
             case RoomOpened() | Submitted() | RoundStarted() | PassStarted() | PassEnded() | ActionRecorded():
                 return True
             case ResultReached(closed_by=None) | RoundFailed():
-                return not self.history.is_secret
+                return not self._history.is_secret
             case event:
                 return isinstance(event, ResultReached)
 
     @cached_property
     def _posted(self) -> dict[int, str]:
         """The IDs of the posted messages, by stream version."""
-        return {message.version: message.content.id for message in self.history.debate.messages}
+        return {message.version: message.content.id for message in self._history.debate.messages}
 
     @cached_property
     def _conversation(self) -> dict[str, PublicMessage]:
         """The messages that the reader may see, by ID."""
-        return {message.id: message for message in self.shown.list_messages()}
+        return {message.id: message for message in self._shown.list_messages()}
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         """Yield the outcome of each finished count, oldest first, except for those that a secret poll withholds."""
-        issues = self.history.get_config(self.shown.round).proposal.issues
-        for record in self.history.rounds:
-            if record.result_event is None or self.history.is_withheld(record):
+        issues = self._history.get_config(self._shown.round).proposal.issues
+        for record in self._history.rounds:
+            if record.result_event is None or self._history.is_withheld(record):
                 continue
             result = record.result_event.event.result
-            winner = self.shown.publish_option(result.winner)
+            winner = self._shown.publish_option(result.winner)
             yield RoundSummary(
                 round=record.number,
                 at=record.result_event.occurred_at,

@@ -1,19 +1,15 @@
 """Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from textwrap import shorten
 
 from actors.chat.workspace import OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
-from negotiation.people.counted import apply_own_vote
-from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
 from parley.records import Evidence
-from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Question
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, list_notifications
@@ -67,11 +63,9 @@ class ChatWorkspace:
         """
         view = await self._load_room(person, room)
         state = view.build_state()
-        history = view.history
         listed = await load_listed_room(self._journal, state.room_id)
 
-        count = history.published
-        ballot = count.counted.get(person) if count else None
+        ballot = view.own.find_counted_ballot()
         labels = view.label_options()
         ratings = ballot.ratings if ballot else ()
         options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
@@ -84,8 +78,8 @@ class ChatWorkspace:
         twins_ratings = await list_own_ratings(view, person, self._services)
         reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
         return ParticipantReport(
-            replace(record, quoted_rooms={state.room_id: history.version}),
-            {**_split_by_issue(options, history, person), **rated_whole},
+            replace(record, quoted_rooms={state.room_id: view.version}),
+            {**view.own.split_by_issue(options), **rated_whole},
             agreed=agreed,
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
@@ -284,38 +278,6 @@ def _name_others(person: str, project: ProjectSummary) -> list[str]:
     """Return the names of a project's other members, or of the first ones if there are many."""
     listed = sorted(project.members[:_MAX_PARTICIPANTS])
     return [project.names[uid] for uid in listed if uid != person]
-
-
-def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person: str) -> Mapping[str, Rating]:
-    """Return a person's ratings by "issue: candidate", in place of those on whole `options`, as people mark them.
-
-    Combinations stay if the person scored them, or if they are ruled out for a reason that no part has. An open secret
-    poll shows no `options`, so it always gives the parts.
-    """
-    if not history.completed_rounds:
-        return options
-
-    record = history.last_count
-    proposal = history.build_proposal(record)
-    submissions = history.get_submissions(record)
-    ballot = record.ballots.get(person)
-    has_scores = any(vote.scores for vote in submissions.list_votes(person))
-    if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
-        return options
-
-    ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
-    ratings = ballot.index_ratings()
-    lost = history.find_lost_candidates(record)
-    parts: dict[str, Rating] = {}
-    for issue in proposal.issues:
-        for candidate in issue.candidates:
-            key = (issue.name, candidate.id)
-            if key in ratings and candidate.id not in lost:
-                parts[f"{issue.name}: {candidate.label}"] = ratings[key]
-
-    explained = {rating.veto.evidence_id for rating in parts.values() if rating.veto}
-    vetoes = {label: rating.veto for label, rating in options.items() if rating.veto}
-    return parts | {label: options[label] for label, veto in vetoes.items() if veto.evidence_id not in explained}
 
 
 def _needs_reply(notification: NotificationOut) -> bool:

@@ -15,6 +15,7 @@ from negotiation.parsing.job import build_parser
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
+from negotiation.state import RoomHistory
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.clock import next_timestamp
@@ -91,6 +92,10 @@ class VolatileRoomHost:
         """Return the room as of its last count, as its organiser sees it."""
         return await self._rooms.view(self._id, Reader(insider=True))
 
+    async def read_history(self) -> RoomHistory:
+        """Return the room's whole state. It has the sealed ballots, which whoever holds all the twins may read."""
+        return RoomHistory(await self._journal.read_room(room_address(self._id)))
+
     async def _configure(self, request: RoomRequest, context: str) -> RoomConfig:
         """Read the question into issues and options, and return the room's configuration."""
         settings = self._settings
@@ -118,11 +123,11 @@ class VolatileRoomHost:
         before = await self.view()
         if before.status == "open":
             await self._report_changes()
-            await self._skip_pauses(before)
+            await self._skip_pauses()
         await self._run(before.opening)
 
         after = await self.view()
-        result = after.history.current.result
+        result = (await self.read_history()).current.result
         if result and result.llm_failure and after.version > before.version:
             if result.llm_failure == "unavailable":
                 raise LlmError(_UNAVAILABLE)
@@ -138,9 +143,9 @@ class VolatileRoomHost:
                 await self._rooms.submit(self._id, ProfileChanged(person=uid), key=new_transaction())
             self._counted[uid] = known
 
-    async def _skip_pauses(self, view: RoomView) -> None:
+    async def _skip_pauses(self) -> None:
         """Request at once what a server does after a pause: a count that met an outage, and a debate of comments."""
-        history = view.history
+        history = await self.read_history()
         if history.waiting_for == "llm":
             await self._rooms.submit(self._id, CountRetried(), key=new_transaction())
         if find_next_pass(history):

@@ -81,7 +81,7 @@ def decide(
     with explain_bad_input():
         request = _build_request(question, twins, options, rule, seed)
         host = VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
-        return _build_decision(run_blocking(host.open(request, context)))
+        return _build_decision(host, run_blocking(host.open(request, context)))
 
 
 class Room:
@@ -117,7 +117,7 @@ class Room:
     @property
     def decision(self) -> Decision:
         """What leads now or, once the room is closed, what was decided."""
-        return _build_decision(self._refresh())
+        return _build_decision(self._host, self._refresh())
 
     @property
     def is_open(self) -> bool:
@@ -127,7 +127,7 @@ class Room:
     @property
     def waiting_for(self) -> list[Twin]:
         """The twins whose people have yet to answer the open room, or are asked again because something else leads."""
-        history = self._refresh().history
+        history = self._read_history()
         result = history.current.result
         if history.status != "open" or result is None:
             return []
@@ -137,7 +137,7 @@ class Room:
     def agree(self, twin: Twin) -> None:
         """Say the person's own yes to what leads. It is refused if a twin has learnt something that changes that."""
         uid = self._get_uid(twin)
-        result = run_blocking(self._host.view()).shown.result
+        result = run_blocking(self._host.view()).build_state().result
         if result is None or result.winner is None:
             raise ValueError("Nothing leads yet. Use `room.vote`, or see `room.list_questions`.")
         self._submit(Agree(uid, result.winner.id))
@@ -166,7 +166,7 @@ class Room:
     def list_questions(self, twin: Twin) -> list[Question]:
         """List what the room asks the person. Each has a `text`, its `answers`, and their own words as `evidence`."""
         questions: list[Question] = []
-        for question in self._refresh().history.list_open_questions(self._get_uid(twin)):
+        for question in self._read_history().list_open_questions(self._get_uid(twin)):
             cited = {id for part in question.parts for id in part.evidence}
             entries = [entry for entry in twin.profile.entries if entry.id in cited]
             questions.append(question.replace(evidence=cite_entries(entries)))
@@ -185,7 +185,7 @@ class Room:
 
     def close(self) -> Decision:
         """Close the room, and return its decision. Twins stand in for those who have not answered."""
-        return _build_decision(self._submit(CloseRequested()))
+        return _build_decision(self._host, self._submit(CloseRequested()))
 
     def reopen(self) -> None:
         """Open a closed room again, until you `close` it."""
@@ -204,6 +204,10 @@ class Room:
 
     def _refresh(self) -> RoomView:
         return run_blocking(self._host.refresh())
+
+    def _read_history(self) -> RoomHistory:
+        self._refresh()
+        return run_blocking(self._host.read_history())
 
     def _submit(self, command: Command, reopen_as: Role | None = None) -> RoomView:
         with explain_bad_input():
@@ -235,15 +239,16 @@ def _check_twins(twins: Sequence[Twin]) -> None:
         raise ValueError("Give each twin once, and each a name of its own.")
 
 
-def _build_decision(view: RoomView) -> Decision:
+def _build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
     """Present a room as its organiser reads it, and add the sealed ballots."""
     state = view.build_state()
+    history = run_blocking(host.read_history())
     return Decision(
         winner=state.winner,
         debate="\n".join(message.describe() for message in state.conversation),
         record=format_markdown(state.record),
-        ratings=_collect_ratings(view.history),
-        history=view.history,
+        ratings=_collect_ratings(history),
+        history=history,
     )
 
 

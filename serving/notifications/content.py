@@ -11,7 +11,6 @@ from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
 from negotiation.outcomes.personal import describe_for_person
-from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.identity import sanitize_title
@@ -110,16 +109,14 @@ async def describe_notification(
 
 def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | None:
     """Tell a room's reader what leads, or return None if they have answered or it has been withdrawn."""
-    history = view.history
-    person = view.reader.person or ""
-    leader = view.shown.publish_option(find_leader(history))
-    if leader is None or person not in view.config.proposal.participants or find_response(history, person) != "none":
+    leader = view.own.find_unanswered_leader()
+    if leader is None:
         return None
 
     record = view.build_record()
     sentences = [record.headline, *view.describe_for_reader(record, timezone)]
     return NotificationContent(
-        heading="Changed since you answered" if is_asked_again(history, person) else "Proposed",
+        heading="Changed since you answered" if view.own.is_asked_again else "Proposed",
         title=sanitize_title(record.question, "A decision"),
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",

@@ -304,7 +304,7 @@ async def test_a_message_shows_whether_it_was_first_hidden_or_withdrawn(
             await withdraw_room_message(services, author, room, comment.id)
 
     posts = (await list_messages(services, author, CLUB)).messages
-    comments = (await load_room(room, services, author)).shown.list_messages()
+    comments = (await load_room(room, services, author))._shown.list_messages()
     for message in (posts[-1], comments[-1]):
         assert message.text == ""
         assert message.is_hidden == is_hidden_first

@@ -53,4 +53,4 @@ class Outing(RoomHarness):
 
     async def everything(self) -> str:
         view = view_openly(await self.events(), "ana")
-        return f"{view.build_state()} {[view.publish_event(event) for event in view.events]}"
+        return f"{view.build_state()} {[view.publish_event(event) for event in view._events]}"

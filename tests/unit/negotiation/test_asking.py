@@ -299,7 +299,7 @@ async def test_changed_card_notifies_nobody_again() -> None:
     poll = await Poll.open(FILMS, expected=None, wait_for_people=True)
 
     async def list_notified() -> dict[str, int]:
-        events = (await poll.group.view(poll.room, "ana")).events
+        events = (await poll.group.view(poll.room, "ana"))._events
         notifications = derive_notifications(events, poll.group.world.clock.now()).notifications
         return {
             notification.person: notification.version

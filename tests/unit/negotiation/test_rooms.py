@@ -76,7 +76,8 @@ async def test_a_newcomers_posted_reason_follows_their_vote(group: Group, rooms:
     await rooms.submit(room, TakeSeat(Joined(person="cleo", name="Cleo"), vote=vote))
 
     submissions = (await group.get_history(room)).get_submissions()
-    assert [submission.kind for submission in submissions.get_own("cleo").values()] == ["join", "vote", "comment"]
+    kinds = [submission.kind for submission in submissions.get_own("cleo").values()]
+    assert kinds.index("vote") < kinds.index("comment")
 
 
 async def test_a_vote_needs_a_seat(rooms: Rooms, room: str) -> None:

@@ -99,7 +99,7 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
     assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
-    events = (await group.view(room, "ben")).events
+    events = (await group.view(room, "ben"))._events
     erasure = Pseudonym(await group.get_history(room), "ben", "gone")
     assert any("1.8,1.8" in record.event.model_dump_json() for record in events)
     assert not any("1.8,1.8" in erasure.apply(record.event).model_dump_json() for record in events)

@@ -122,7 +122,7 @@ class Group:
     async def read_everything(self, room: str, person: str, *, insider: bool = True) -> str:
         """The room's state and its whole event stream, in lower case."""
         view = await self.view(room, person, insider=insider)
-        events = [view.publish_event(event) for event in view.events]
+        events = [view.publish_event(event) for event in view._events]
         return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
 
 

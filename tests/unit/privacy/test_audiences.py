@@ -157,12 +157,12 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    proposal = view.history.build_proposal(view.history.current)
+    proposal = view._history.build_proposal(view._history.current)
     result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
     conflicts = await group.twins["ana"].check_unused(proposal, result.winner)
     assert [conflict.value.type for conflict in conflicts] == ["allergy"]
-    (pizza,) = (option for option in view.history.current.options if option.label == "Pizza")
+    (pizza,) = (option for option in view._history.current.options if option.label == "Pizza")
     assert await group.twins["ben"].check_unused(proposal, pizza) == []
 
 

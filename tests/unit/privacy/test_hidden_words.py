@@ -22,9 +22,9 @@ FORGETTING = Withdrawal(person="ana", sources=("ana-view",))
 async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
     """Return those of the words that are in the stream, on the ballot, or in the room's state as of any time."""
     view = RoomView(await room.events(), reader)
-    states = [view.rewind_to(event.version).build_state() for event in view.events]
-    ballot = vars(build_ballot_paper(view.history))
-    text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view.events))]).decode().lower()
+    states = [view.rewind_to(event.version).build_state() for event in view._events]
+    ballot = vars(build_ballot_paper(view._history))
+    text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view._events))]).decode().lower()
     return " ".join(word for word in words.split() if word in text)
 
 
@@ -87,7 +87,7 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
         ContextRead(context=ProjectContext(precedents=(rule,))),
     ]
     view = view_openly(make_room_stream(*events))
-    notice = write_ballot_notice(view.history.get_config())
+    notice = write_ballot_notice(view._history.get_config())
     assert "Choosing “lake” contradicts" in notice
     assert "Lido" not in f"{notice} {view.build_state()}"
 

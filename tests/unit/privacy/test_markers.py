@@ -84,11 +84,11 @@ class Table(Group):
     async def find_shown(self, reader: Reader = BEN) -> set[str]:
         """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
         view = RoomView(await self.list_events(), reader)
-        history = view.history
-        paper = build_ballot_paper(view.history)
+        history = view._history
+        paper = build_ballot_paper(view._history)
         counts = [view.rewind_to(count.result_event.version) for count in history.completed_rounds]
         shown: list[object] = [counted.build_state() for counted in (*counts, view)]
-        shown += [*map(view.publish_event, view.events), paper.issues, paper.options]
+        shown += [*map(view.publish_event, view._events), paper.issues, paper.options]
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
             shown.append(await self.twins[reader.person].load_explanations(self.room, history.debate.list_hidden_ids()))

@@ -28,8 +28,8 @@ async def observe(poll: Poll, person: str) -> list[object]:
     """Everything that a participant can get of a room."""
     view = await poll.group.view(poll.room, person)
     frames = [view.publish_event(stored) for _, stored in view.list_observable()]
-    facts = build_project_facts("p", view.events)
-    return [view.build_state(), to_json(frames), view.history.list_open_questions(person), facts]
+    facts = build_project_facts("p", view._events)
+    return [view.build_state(), to_json(frames), view._history.list_open_questions(person), facts]
 
 
 async def test_the_grid_has_only_what_was_cast_by_hand() -> None:
@@ -145,12 +145,12 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
     await poll.vote(cem="ny")
     await poll.submit(CloseRequested())
     view = await poll.group.view(poll.room, "ben")
-    for stored in view.events:
+    for stored in view._events:
         state = view.rewind_to(stored.version).build_state()
         assert state.status == "closed" or not (state.result or state.winner or state.totals or state.options)
     state = view.build_state()
     assert (len(state.progress.rounds), state.people.voted, state.grid) == (2, ["ben"], None)
-    frames = [view.publish_event(event) for event in view.events[1:]]
+    frames = [view.publish_event(event) for event in view._events[1:]]
     assert b"cem" not in to_json([frames, state.progress.rounds]).lower()
 
 

@@ -134,7 +134,7 @@ async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
     await room.run()
     view = view_openly(add_field(await room.events()), reader)
     state = view.build_state()
-    assert has_marker(view.history.current.result)
+    assert has_marker(view._history.current.result)
     assert state.result.ruled_out
     assert state.conversation
-    assert not has_marker(state, *map(view.publish_event, view.events))
+    assert not has_marker(state, *map(view.publish_event, view._events))

@@ -57,9 +57,9 @@ async def test_a_comment_shows_at_once_with_its_name_and_only_in_the_room(group:
     before = await group.read(room, "ben")
     await post(group, room, "cleo", "Is there a terrace?")
     view = await group.view(room, "ben")
-    *earlier, last = view.shown.list_messages()
+    *earlier, last = view._shown.list_messages()
     assert (earlier, last.describe()) == (before.conversation, "Cleo: Is there a terrace?")
-    assert view.publish_event(view.events[-1]).text == last.text
+    assert view.publish_event(view._events[-1]).text == last.text
     await group.submit(room)
     assert "terrace" not in await group.read_everything(room, "dan", insider=False)
 
@@ -73,7 +73,7 @@ async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) 
 
     for reader in ("ana", "ben"):
         view = await group.view(room, reader)
-        for shown in (view.shown, view.rewind_to(before.version).shown):
+        for shown in (view._shown, view.rewind_to(before.version)._shown):
             said = [message.describe() for message in shown.list_messages() if message.author == "ben"]
             assert said == ["Ben's twin: (hidden)"]
     assert (await group.get_history(room)).current.ballots["ben"] == before.current.ballots["ben"]
@@ -87,7 +87,7 @@ async def test_a_comment_is_no_answer(group: Group) -> None:
             state.progress.turnout,
             state.people.voted,
             state.progress.closes_at,
-            derive_notifications(view.events, now).notifications,
+            derive_notifications(view._events, now).notifications,
         )
 
     room = await open_room(group, expected=3)
@@ -138,12 +138,12 @@ async def test_somebody_who_has_left_a_cancelled_room_can_only_withdraw(group: G
 async def test_the_conversation_stays_at_every_step_of_a_recount(group: Group) -> None:
     room = await open_room(group)
     before = await group.view(room, "ana")
-    said = {message.id for message in before.shown.list_messages()}
+    said = {message.id for message in before._shown.list_messages()}
     await group.submit(room, Left(person="cleo"))
     after = await group.view(room, "ana")
     assert said
-    for version in range(before.history.version, after.history.version):
-        assert said <= {message.id for message in after.rewind_to(version).shown.list_messages()}
+    for version in range(before.version, after.version):
+        assert said <= {message.id for message in after.rewind_to(version)._shown.list_messages()}
 
 
 async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(group: Group) -> None:

@@ -17,7 +17,7 @@ TASTES = "I love pizza. I like sushi."
 
 async def list_told(poll: Poll) -> dict[str, int]:
     view = await poll.group.view(poll.room, "ana")
-    notifications = derive_notifications(view.events, poll.group.world.clock.now()).notifications
+    notifications = derive_notifications(view._events, poll.group.world.clock.now()).notifications
     return {notice.person: notice.version for notice in notifications if notice.kind == "proposed"}
 
 
