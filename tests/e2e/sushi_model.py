@@ -50,7 +50,12 @@ def extract_claims(request: Request) -> dict[str, Any]:
 
 def mediate(request: Request) -> dict[str, Any]:
     proposal = [] if "leads" in json.loads(request.body["messages"][-1]["content"]) else [{"label": "Sushi"}]
-    return {"proposal": proposal, "headline": "Sushi it is.", "decision": ["We order sushi."], "reasons": ["Freshness matters."]}
+    return {
+        "proposal": proposal,
+        "headline": "Sushi it is.",
+        "decision": ["We order sushi."],
+        "reasons": ["Freshness matters."],
+    }
 
 
 def speak(request: Request) -> dict[str, Any]:
