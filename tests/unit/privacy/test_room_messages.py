@@ -93,7 +93,7 @@ async def test_a_comment_is_no_answer(group: Group) -> None:
     room = await open_room(group, expected=3)
     now = group.world.clock.now()
     before = await observe()
-    await post(group, room, "cleo", "I love pizza.")
+    await post(group, room, "cleo", "I like jazz.")
     await group.submit(room)
     assert await observe() == before
 
