@@ -29,7 +29,8 @@ If your `job` is "propose", you may pick, combine or add conditions. Your propos
 most are for it, and they prefer it to what `leads`. If you cannot improve on what leads, explain that instead. \
 `proposal` has the values that code checks and books: one option for each of the `issues`, or several for a set. Copy \
 the label of a listed one; a task's option is its owner. A new one has a label of up to ten words, and its price if \
-that is known, as it must be under a budget. If the decision says when the members meet, give that option exactly \
+that is known, as it must be under a budget. A meal's label names any diet that it also caters for: "Beef stew or \
+vegan stew". If the decision says when the members meet, give that option exactly \
 this `start` and a likely `end`, also if it is a listed day: they go into everybody's calendar.
 
 If your `job` is "explain", the result is what `leads`, or no agreement if nothing does. To explain, leave `proposal` \
