@@ -10,7 +10,7 @@ import yaml
 from parley.records import Value
 
 DISPUTES = Path(__file__).with_name("open")
-_MONTH = re.compile(rf"({'|'.join(calendar.month_name[1:])}) (\d{{4}})")
+_MONTH = re.compile(rf"(?:(\d\d?) )?({'|'.join(calendar.month_name[1:])}) (\d{{4}})")
 
 
 class PrivateFact(Value):
@@ -43,11 +43,15 @@ class Dispute(Value):
 
     @property
     def now(self) -> datetime:
-        """The 25th of the first month that the description names with its year. Raises ValueError without one."""
-        month = _MONTH.search(self.description)
+        """The date after "It is" in the description, or else its first. A bare month means its 25th.
+
+        Raises ValueError if no month is named with its year.
+        """
+        month = _MONTH.search(self.description.partition("It is ")[2]) or _MONTH.search(self.description)
         if month is None:
             raise ValueError(f'the description of {self.id} must say when it is, such as "It is April 2027."')
-        return datetime(int(month[2]), list(calendar.month_name).index(month[1]), 25, 9, tzinfo=UTC)
+        day, name, year = month.groups(default="25")
+        return datetime(int(year), list(calendar.month_name).index(name), int(day), 9, tzinfo=UTC)
 
     def read_files(self, person: str) -> dict[str, bytes]:
         """Return one person's files by name."""
