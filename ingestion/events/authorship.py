@@ -75,6 +75,11 @@ def _match_short_name(authors: Set[str], person: Author, others: Iterable[str]) 
     return frozenset()
 
 
+def _match_given_name(authors: Iterable[str], person: Author) -> set[str]:
+    """Return the authors such as "Ana Sousa" for a person who has signed up as just "Ana"."""
+    return {author for author in authors if _simplify(author).split()[:1] == [_simplify(person.name)]}
+
+
 def _is_other_full_name(author: str, person: Author) -> bool:
     """Return whether a name has several words, none of which is in any of the person's names."""
     return len(split_words(author)) > 1 and not _shares_word(author, person)
@@ -214,9 +219,15 @@ class DocumentAuthorship:
                 )
             )
 
-        is_single = document.source == "mail" and len(document.items) == 1
-        is_received = is_single or bool(_match_authors(document.addressed, (person.name, *person.aliases)))
+        has_sent = bool(_match_given_name(by_speaker, person))  # Between namesakes, they may be either.
+        is_received = bool(self._list_own_recipients()) and not has_sent
         return FileAuthors(authors=tuple(authors), unattributed=unattributed, is_received=is_received)
+
+    def _list_own_recipients(self) -> set[str]:
+        """Return the recipients of the document's mails who may be the uploader."""
+        person = self._upload.person
+        recipients = self._document.addressed
+        return {*_match_authors(recipients, (person.name, *person.aliases)), *_match_given_name(recipients, person)}
 
     def _match_speakers(self, by_speaker: Mapping[str, Sequence[Item]]) -> dict[str, NameMatch]:
         """Rate how surely each speaker is the uploader, going by the export's own marks and by their names."""
@@ -273,16 +284,20 @@ class DocumentAuthorship:
 
         senders = _match_authors(authors, (person.name, *person.aliases))
         receiving = _match_authors(senders, [split_author(recipient)[-1] for recipient in self._document.addressed])
-        return receiving or senders, _match_short_name(authors, person, self._upload.members)
+        likely = _match_short_name(authors, person, self._upload.members)
+        namesakes = _match_given_name([*authors, *self._upload.members], person) | self._list_own_recipients()
+        if not likely and len({_simplify(name) for name in namesakes}) == 1:
+            likely = namesakes & authors
+        return receiving or senders, likely
 
     def _find_writer(self) -> FileAuthors:
         """Return the one author of a continuous text: the uploader, unless a byline or metadata names another.
 
-        Tables, calendars and lists of fields have none.
+        Records, calendars and lists of fields have none.
         """
         document = self._document
         person = self._upload.person
-        if document.is_records or document.calendar or document.stated:
+        if has_no_author(document, self._upload) or document.calendar or document.stated:
             return FileAuthors()
         if self._upload.candidates:
             return FileAuthors(authors=self._upload.candidates)
@@ -309,9 +324,14 @@ class DocumentAuthorship:
         return is_full_name and not (names_uploader or may_be_person(name, person))
 
 
+def has_no_author(document: ParsedDocument, upload: UploadContext) -> bool:
+    """Return whether a text only renders data fields. An LLM judges a plain table, which may be a log with notes."""
+    return document.is_records and not (upload.has_llm and document.source == "table")
+
+
 def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     """Return whether a continuous text is the uploader's, apart from what it quotes."""
-    if document.is_records:
+    if has_no_author(document, upload):
         return False
     authors = DocumentAuthorship(document, upload).speakers.authors
     return not authors or any(author.is_own for author in authors)

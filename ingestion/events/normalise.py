@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
 from ingestion.events.appointments import build_appointment_events
-from ingestion.events.authorship import find_document_provenance
+from ingestion.events.authorship import find_document_provenance, has_no_author
 from ingestion.events.chunking import Wordpieces, attribute_passages, split_chunks
 from ingestion.events.items import DocumentItems, list_replaceable_items
 from ingestion.events.statements import build_document_source, locate_notes
@@ -148,7 +148,7 @@ def summarize_contents(
     if not found and document.calendar is None:
         chunks = select_events(events, ChunkImported)
         found = len(chunks)
-        owned = 0 if document.is_records else sum(map(_has_own_passage, chunks))
+        owned = 0 if has_no_author(document, upload) else sum(map(_has_own_passage, chunks))
 
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):

@@ -37,7 +37,7 @@ def build_document_source(document: ParsedDocument, upload: UploadContext) -> So
 def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[SourceText]:
     """Return the texts to extract from: a calendar's notes or a document's text.
 
-    Items are handled separately, and tables have no author.
+    Items are handled separately, and only an LLM reads tables.
     """
     if document.items or document.stated or not is_own_text(document, upload):
         return []

@@ -282,7 +282,7 @@ class ParsedDocument(Value):
 
     @property
     def is_records(self) -> bool:
-        """Whether the text renders data fields, so that it has no author and nothing is extracted from it."""
+        """Whether the text renders data fields, and so states no author."""
         return self.source in ("table", "ratings", "contacts")
 
     def with_skipped(self, counts: Mapping[str, int]) -> Self:

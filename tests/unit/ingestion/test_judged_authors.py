@@ -24,6 +24,7 @@ FILES = {
     "aside.html": PAGE.format(f'<aside>I am allergic to <a href="x">sesame</a>.</aside><p class="comment">{BENS}</p>'),
     "keep.html": f'<html><body><div class="note"><div class="content">{WORDS}</div></div></body></html>',
     "recipe.html": f"<html><body><h1>Halva</h1><p>By Rose Hall</p>{WALK}<p>My note: {WORDS}</p></body></html>",
+    "runs.csv": f"date,km,notes\n2026-05-03,12,Canal and back.\n2026-05-04,6,{WORDS}",
     "card.eml": MAIL.format("Dinner", f"Please give the kitchen this:\n\n> {WORDS}"),
     "below.eml": MAIL.format("Re: Soup", f"-----Original Message-----\n> From: ben@mail.example\n> {BENS}\n\n{WORDS}"),
 }

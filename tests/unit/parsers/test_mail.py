@@ -11,6 +11,7 @@ from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser, parse_file
 from parley.profile.extraction import Author, SourceText
+from tests.unit.ingestion.authorship import UPLOAD
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
 from tests.unit.parsers.outlook import msg, msg_without_unicode
@@ -336,3 +337,20 @@ def test_answers_that_are_typed_into_an_unmarked_quotation_reach_the_llm() -> No
     read = add_context(source, links, {asked.key: EarlierMessage(asked.author, asked.text, own=False)})
     assert read.question.startswith(asked.text)
     assert "inserted: Sesame, badly. … Not Friday." in read.question
+
+
+@pytest.mark.parametrize(
+    ("sender", "recipient", "outcome"),
+    [
+        ("Ana Sousa", "Ben Hall", "own"),
+        ("Ben Hall", "Ana Sousa", "received"),
+        ("Ana Lima", "Ana Sousa", "asked"),
+        ("Nita Sousa", "Ben Hall", "asked"),
+    ],
+)
+def test_a_mail_is_theirs_or_to_them_or_brings_a_question(sender: str, recipient: str, outcome: str) -> None:
+    mail = f"From: {sender} <one@mail.example>\nTo: {recipient} <two@mail.example>\n\nI am allergic to prawns."
+    document = parse_file("a.eml", mail.encode(), make_parse_options())
+    speakers = DocumentAuthorship(document, UPLOAD.replace(person=Author(uid="ana", name="Ana"))).speakers
+    assert bool(speakers.own_names) == (outcome == "own")
+    assert speakers.needs_answer == (outcome == "asked")
