@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from actors.dependencies import TwinDependencies
-from actors.matching.occasions import judge_occasions
+from actors.occasions import judge_occasions
 from actors.profile.fold import drop_credential_entries
 from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluator

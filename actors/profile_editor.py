@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 
 from actors.dependencies import TwinDependencies
-from actors.matching.occasions import judge_occasions
+from actors.occasions import judge_occasions
 from actors.profile.corrections import (
     build_correction,
     build_link_answer,

@@ -11,7 +11,7 @@ from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
 from actors.matching.job import MATCH
-from actors.matching.occasions import JUDGE_OCCASIONS
+from actors.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.suggestions import SUGGEST

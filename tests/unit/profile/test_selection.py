@@ -8,8 +8,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.matching.occasions import judge_occasions
 from actors.matching.tables import check_limits
+from actors.occasions import judge_occasions
 from actors.profile.selection import select_for_question
 from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
