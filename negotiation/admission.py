@@ -55,7 +55,7 @@ def build_input_events(
         RequestError: The room does not accept it in its present state, or its person has sent too many (409).
     """
     if isinstance(submission, Message | NoteCorrected | Withdrawal):
-        return build_comment_events(history, submission, clock)
+        return build_comment_events(history, submission, clock, reopen=reopen)
     return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
 
 

@@ -107,7 +107,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     if isinstance(submission, PassRequested):
         _check_pass(history, submission)
     if submission.kind in ("note", "position") and not takes_position(history, now):
-        raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
+        advice = "Send it while the room is open. A closed room takes a position with `reopen`."
+        raise RequestError("The room takes no position from you now.", 409, advice)
 
     match history.status:
         case "draft":

@@ -1,6 +1,7 @@
 """The submissions that a round includes."""
 
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 from typing import override
 
 from negotiation.people.consent import ConsentLog
@@ -9,6 +10,7 @@ from parley.rooms.submissions import (
     ContextChanged,
     IssuesReviewed,
     Left,
+    ProfileChanged,
     Removed,
     RoomAnswer,
     Submission,
@@ -53,9 +55,16 @@ class Submissions(Mapping[str, Submission]):
         return self._by_person.get(person, {})
 
     def list_input(self, person: str) -> list[Submission]:
-        """Return a person's submissions other than messages and withdrawals, oldest first."""
-        own = self.get_own(person).values()
-        return [submission for submission in own if not isinstance(submission, Message | Withdrawal)]
+        """Return a person's submissions other than messages and withdrawals, oldest first.
+
+        The change of profile that is stored with a comment is a part of that message.
+        """
+        given = []
+        for submission, following in pairwise([*self.get_own(person).values(), None]):
+            is_comment = isinstance(submission, ProfileChanged) and following and following.kind == "comment"
+            if submission and not (is_comment or isinstance(submission, Message | Withdrawal)):
+                given.append(submission)
+        return given
 
     def list_votes(self, person: str | None) -> list[Vote]:
         """Return a person's own votes, oldest first. `OwnVote` says what still counts."""

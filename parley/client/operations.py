@@ -822,7 +822,9 @@ class Operations:
         """
 
     @operation("PUT", "/rooms/{id}/positions/{uid}")
-    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
+    def send_position(
+        self, id: str, uid: str, *, text: str | None = NOT_GIVEN, reopen: bool = NOT_GIVEN
+    ) -> models.PublicMessage:
         """Post your position under your name, as your twin wrote it or in your own words.
 
         It starts a pass, if any is left.

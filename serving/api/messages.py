@@ -16,6 +16,7 @@ from negotiation.messages import (
     compose_message,
 )
 from negotiation.own_view import OwnView
+from negotiation.reopening import Role
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.errors import RequestError
@@ -30,6 +31,7 @@ from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
 from parley.rooms.public import PublicMessage, publish_message
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
+from serving.api.rooms import identify_role
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import (
@@ -67,6 +69,7 @@ class PositionIn(Schema):
     text: FreeText | None = Field(
         None, min_length=1, max_length=MAX_MESSAGE_LENGTH, description="By default, what your twin last wrote."
     )
+    reopen: bool = Field(default=False, description="If the room is closed, reopen it. See `may_reopen`.")
 
 
 class RoomNoteIn(Schema):
@@ -387,7 +390,8 @@ async def send_position(services: Services, access: Access, id: Uid, uid: Uid, b
 
     It starts a pass, if any is left.
     """
-    return await _post(id, SendPosition(uid, body.text), services)
+    role = await identify_role((await services.rooms.view(id)).config, access) if body.reopen else None
+    return await _post(id, SendPosition(uid, body.text), services, role)
 
 
 @route("PUT /rooms/{id}/notes/{uid}", status=204, errors=[404, 409])
@@ -407,10 +411,12 @@ async def request_pass(services: Services, access: Access, id: Uid) -> None:
     await services.rooms.submit(id, RequestPass(access.caller.person, is_organiser=await access.manages_room(id)))
 
 
-async def _post(room: str, command: PostComment | SendPosition, services: Services) -> PublicMessage:
+async def _post(
+    room: str, command: PostComment | SendPosition, services: Services, reopen_as: Role | None = None
+) -> PublicMessage:
     """Submit a message to a room, and return it as its author sees it."""
     view = await services.rooms.view(room)
-    message = (await services.rooms.submit(room, command)).submission
+    message = (await services.rooms.submit(room, command, reopen_as=reopen_as)).submission
     assert isinstance(message, Message)
     return publish_message(message, view.config.proposal.get_name(message.person), message.person)
 

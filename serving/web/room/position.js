@@ -23,7 +23,7 @@ export function createOwnPosition() {
     card.present(Boolean(own) && isActive(state), isUnsent);
     if (!own) return;
     fill(reminder, isUnsent && tag("Not sent", "fair"));
-    redraw(body, [own, status, mayChange(state), describeEffect(state)], () => [
+    redraw(body, [own, status, state.may_reopen, describeEffect(state)], () => [
       renderPosition(state),
       renderNote(state),
       h("small", describeEffect(state)),
@@ -52,7 +52,8 @@ function renderPosition(state) {
   const { position, is_posted, mode } = state.debate;
   /** @param {string} text */
   const send = async (text) => {
-    await put("/rooms/{id}/positions/{uid}", { id: state.room_id, uid: state.me.uid, body: { text } });
+    const body = { text, reopen: state.status === "closed" };
+    await put("/rooms/{id}/positions/{uid}", { id: state.room_id, uid: state.me.uid, body });
     toast("Your position is sent.");
     announceChange();
   };
@@ -67,6 +68,7 @@ function renderPosition(state) {
   const audience = is_posted ? POSTED : [UNSENT, state.config.model && " The mediator reads it in confidence."];
   return renderPart("Position", position.text, audience, [
     mayChange(state) && !is_posted && button("Send my position", () => send(position.text), { class: "primary" }),
+    state.may_reopen && !is_posted && button("Send it and reopen", () => send(position.text)),
     mayChange(state) && button("Correct my position", edit),
     renderWithdrawal(state.room_id, position),
   ]);
