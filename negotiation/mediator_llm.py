@@ -264,7 +264,8 @@ def _set_time(listed: Candidate, part: ChosenPart, zone: ZoneInfo) -> Candidate:
         raise ValueError(f"{part.label!r} needs a `start` and a later `end`")
     if listed.start and listed.end and not listed.start <= start < listed.end:
         raise ValueError(f"{part.label!r} is listed for another time; start within that, or give it a new label")
-    return listed.replace(id=derive_id("mediated", listed.id, start, end).hex, is_mediated=True, start=start, end=end)
+    id = derive_id("mediated", listed.id, start, end).hex
+    return listed.replace(id=id, listed_id=listed.id, is_mediated=True, start=start, end=end)
 
 
 def _build_candidate(issue: Issue, part: ChosenPart, zone: ZoneInfo) -> Candidate:

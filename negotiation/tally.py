@@ -244,11 +244,11 @@ class _Teller:
             return listed
 
         opinions = Opinions(self.proposal, self._ballots, self._now)
-        before = {ballot.person: ballot.ratings for ballot in listed.counted}
+        before = {ballot.person: ballot for ballot in listed.counted}
         counted = []
         for ballot in self._count_ballots(opinions, [self._mediated]):
-            ratings = (*before.get(ballot.person, ()), *ballot.ratings)
-            counted.append(ballot.replace(ratings=ratings))
+            rest = before.get(ballot.person) or CountedBallot(person=ballot.person, ratings=())
+            counted.append(ballot.replace(ratings=rest.ratings + ballot.ratings, agreed=rest.agreed + ballot.agreed))
 
         pool = listed.pool.replace(options=(*listed.options, self._mediated))
         return replace(listed, opinions=opinions, pool=pool, counted=counted)

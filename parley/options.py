@@ -49,6 +49,7 @@ class Candidate(Value):
     Attributes:
         text: The full wording of a plan's item, if the `label` is only a title.
         is_mediated: The mediator added it. It can win only as a part of its proposal.
+        listed_id: The ID of the listed candidate, if the mediator has only given that one a time.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".
         price: The amount that counts towards a budget.
@@ -64,6 +65,7 @@ class Candidate(Value):
     label: str = Field(min_length=1, max_length=300)
     text: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda text: not text)
     is_mediated: bool = Field(default=False, exclude_if=lambda is_mediated: not is_mediated)
+    listed_id: str | None = Field(default=None, exclude_if=lambda id: id is None)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = ()
@@ -75,6 +77,11 @@ class Candidate(Value):
     owner: str | None = Field(default=None, exclude_if=lambda owner: owner is None)
     hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
     weekly_hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
+
+    @property
+    def is_invented(self) -> bool:
+        """Whether the mediator wrote its label."""
+        return self.is_mediated and self.listed_id is None
 
     @property
     def original(self) -> "Candidate":
@@ -209,6 +216,17 @@ class Option(Value):
     def parts(self) -> frozenset[tuple[str, str]]:
         """The issue name and the ID of each chosen candidate."""
         return frozenset((choice.issue, candidate.id) for choice in self.choices for candidate in choice.candidates)
+
+    def with_listed_ids(self) -> Self:
+        """Return it with the IDs under which people vote on its parts, whatever time the mediator has given them."""
+        if not self.wording:
+            return self
+
+        choices = []
+        for choice in self.choices:
+            candidates = [part.replace(id=part.listed_id) if part.listed_id else part for part in choice.candidates]
+            choices.append(choice.replace(candidates=candidates))
+        return self.replace(choices=choices)
 
     def is_same_result(self, other: "Option") -> bool:
         """Return whether both have the same choices and wording, and the same dates for their tasks."""

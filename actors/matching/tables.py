@@ -102,7 +102,7 @@ def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
     label = read_label(option.candidate.label)
     if option.is_wording or option.kind == "task" or label.is_prose:
         return False
-    if option.candidate.is_mediated and label.is_doubtful:  # It may be a rule. A dish comes with its ingredients.
+    if option.candidate.is_invented and label.is_doubtful:  # It may be a rule. A dish comes with its ingredients.
         return False
 
     categories = option.candidate.attributes.categories

@@ -195,7 +195,7 @@ def _apply_knowledge(
     the subject.
     """
     candidate = option.candidate
-    if by_llm and candidate.is_mediated:
+    if by_llm and candidate.is_invented:
         return list(checks)
 
     assess = assess_typed if by_llm else check_limits

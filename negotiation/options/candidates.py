@@ -83,7 +83,11 @@ def _is_offered(part: Candidate, issue: Issue) -> bool:
     """Return whether a part of the mediator's proposal can still be chosen.
 
     An invented part needs a list from which something is taken. A listed one must still be there, at the same time.
+    If the mediator has given it a time, the part is a copy, and so its price must not have been edited.
     """
+    if part.listed_id:
+        originals = (candidate for candidate in issue.candidates if candidate.id == part.listed_id)
+        return any(listed.attributes.prices in ((), part.attributes.prices) for listed in originals)
     if part.is_mediated:
         return isinstance(issue, ListIssue) and issue.goal == "take"
     same = (candidate for candidate in issue.candidates if candidate.id == part.id)

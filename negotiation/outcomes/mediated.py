@@ -2,7 +2,7 @@
 
 It must keep the terms of the question and be possible for everybody, most must rate it 3 or more, and its product of
 (rating + 1) must beat that of the leading listed option. The product (Nash, 1950) favours what nobody rates low.
-One that gives the leading day its hours need not beat that day, as long as nobody is against it.
+One that gives the leading day its hours need not beat that day, as long as nobody is against the hours.
 The mediator reads the sentences here, so none says whose ballot or limit is in the way.
 """
 
@@ -62,15 +62,8 @@ def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
 
 
 def sets_hours(proposed: Option, listed: Option) -> bool:
-    """Return whether a proposal chooses what a listed option does, and gives it a time.
-
-    Only such a part is the mediator's own under a listed label.
-    """
-    return _collect_labels(proposed) == _collect_labels(listed) and proposed.parts != listed.parts
-
-
-def _collect_labels(option: Option) -> set[tuple[str, str]]:
-    return {(choice.issue, candidate.label) for choice in option.choices for candidate in choice.candidates}
+    """Return whether a proposal chooses what a listed option does, and gives it a time."""
+    return proposed.with_listed_ids().parts == listed.parts and proposed.parts != listed.parts
 
 
 def _find_breach(option: Option, proposal: RoomQuestion) -> str:
@@ -176,9 +169,12 @@ class Challenge:
 
         if self.leader is None or len(self.leader.choices) < len(self.option.choices):  # it leaves an issue open
             return ""
-        if sets_hours(self.option, self.leader) and min(scores.values()) >= NO_OPINION:
+
+        rival = self._score_rival(self.leader)
+        is_opposed = any(score < min(NO_OPINION, rival[person]) for person, score in scores.items())
+        if sets_hours(self.option, self.leader) and not is_opposed:
             return ""
-        if _compute_log_product(scores) <= _compute_log_product(self._score_rival(self.leader)):
+        if _compute_log_product(scores) <= _compute_log_product(rival):
             return "The members do not prefer it to the leading option."
         return ""
 

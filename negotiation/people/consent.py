@@ -335,7 +335,10 @@ class ConsentLog:
     def _list_covered(self, target: Target) -> set[Target]:
         """Return what a yes to a target is about: the target itself and, for the mediator's proposal, its parts."""
         issue, id = target
-        return {target, *self.options[id].parts} if issue == MEDIATED and id in self.options else {target}
+        if issue != MEDIATED or id not in self.options:
+            return {target}
+        proposed = self.options[id]
+        return {target, *proposed.parts, *proposed.with_listed_ids().parts}
 
     def _list_ratings(self, id: str, target: Target) -> list[Rating]:
         """Return the twin's ratings on a target and its parts, as they stood for the submission with this ID."""

@@ -12,7 +12,7 @@ from statistics import fmean
 
 from negotiation.options.opinions import Opinions, Target, index_targets, list_targets, make_unknown_rating
 from negotiation.people.consent import NO_CONSENT, Listing
-from negotiation.people.own_vote import OwnMark, OwnVote
+from negotiation.people.own_vote import OwnMark, OwnScore, OwnVote
 from parley.attributes import NonChoice
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
@@ -136,7 +136,7 @@ class _Marker:
         """Return a candidate's rating after the person's marks on it, or after their choice of a rival."""
         target = issue.name, candidate.id
         rating = self._settle(target)
-        if target not in self.own.marks:
+        if target not in self.own.marks and not candidate.listed_id:
             target = issue.name, candidate.label.lower()  # what a person proposed may stand under another ID
         if target in self.own.marks:
             return self._apply_marks(rating, target)
@@ -204,13 +204,14 @@ class _Marker:
     def _inherit_veto(self, rating: Rating, listing: Listing, vetoes: Sequence[tuple[Listing, Veto]]) -> Rating:
         """Return a vetoed rating if a veto of another candidate covers this one, and otherwise the rating as it is.
 
-        A twin's veto is inherited only by what that twin has not seen.
+        A twin's veto is inherited only by what that twin has not seen, and by the same at the mediator's time.
         """
         if rating.veto or rating.is_own:
             return rating
         for vetoed, veto in vetoes:
             is_binding = veto.is_own or listing.target not in self.twin or self._is_refused(vetoed)
-            if is_binding and self._is_covered(listing, vetoed, veto):
+            is_same = vetoed.candidate.id == listing.candidate.listed_id
+            if (is_binding or is_same) and self._is_covered(listing, vetoed, veto):
                 return Rating(option=rating.option, score=0, confidence=1, evidence=(veto.evidence_id,), veto=veto)
         return rating
 
@@ -308,13 +309,8 @@ class _Combiner:
     opinions: Opinions
 
     def rate(self, option: Option) -> Rating:
-        """Rate an option: weigh its parts by the importance of their issues, then add what concerns only the whole."""
-        parts = [self._rate_choice(choice, option) for choice in option.choices]
-        score = fmean([part.score for part in parts], [self._weights[choice.issue] for choice in option.choices])
-        if self._has_tasks and not self.own.marks:  # own marks count as they were given
-            score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
-        rating = _merge(option.id, parts, max(0.0, score))
-
+        """Rate an option by its parts, then add what concerns only the whole."""
+        rating = self._rate_parts(option)
         if option.wording:
             rating = self._add_wording(rating, option)
         elif self._has_tasks:  # the workload is no guess
@@ -344,6 +340,14 @@ class _Combiner:
     def _weights(self) -> dict[str, float]:
         """Each issue's importance to the person, by its name."""
         return {name: self.opinions.get_weight(self.person, issue) for name, issue in self._issues.items()}
+
+    def _rate_parts(self, option: Option) -> Rating:
+        """Weigh the ratings of an option's parts by the importance of their issues."""
+        parts = [self._rate_choice(choice, option) for choice in option.choices]
+        score = fmean([part.score for part in parts], [self._weights[choice.issue] for choice in option.choices])
+        if self._has_tasks and not self.own.marks:  # own marks count as they were given
+            score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
+        return _merge(option.id, parts, max(0.0, score))
 
     def _rate_choice(self, choice: Choice, option: Option) -> Rating:
         """Combine the person's ratings on the candidates of one choice.
@@ -375,15 +379,23 @@ class _Combiner:
         both = _merge(option.id, [parts, wording], wording.score)
         if both.veto:
             return both.add_unknown_limits([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
-        scored = wording if wording.is_own else self._derive_from_votes(parts, wording, option)
+        scored = wording if wording.is_own else self._derive_from_votes(wording, option)
         return scored.replace(unknown_limits=both.unknown_limits)
 
     def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
         """Return whether the person voted for the mediator's proposal although their twin vetoes it."""
         return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
 
-    def _derive_from_votes(self, parts: Rating, wording: Rating, option: Option) -> Rating:
-        """Rate a proposal by the person's votes on its parts or rivals, or else as their twin rates its wording."""
+    def _derive_from_votes(self, wording: Rating, proposed: Option) -> Rating:
+        """Rate a proposal by the person's votes on its parts or rivals, or else as their twin rates its wording.
+
+        A vote on a day holds at the mediator's hours, unless their twin is against those.
+        """
+        option = proposed.with_listed_ids()
+        parts = self._rate_parts(option)
+        if option.parts != proposed.parts and wording.is_clear and wording.score < min(NO_OPINION, parts.score):
+            return wording
+
         for whole in self.own.scores.values():
             if whole.parts == option.parts:
                 return _apply_score(parts, whole.score, whole.evidence_id)
@@ -463,12 +475,16 @@ class _Combiner:
         if rating.veto or not self.own.scores or self.person in proposal.optional:
             return rating
 
-        times = {part.target for part in self._list_commitments(option) if part.is_time}
-        then = [scored for scored in self.own.scores.values() if times and times <= scored.parts]
+        then = self._list_scores_at(option) or self._list_scores_at(option.with_listed_ids())
         is_meant = own or (option.wording and not self.own.favours((MEDIATED, option.id)))
         if is_meant and then and all(scored.score < REFUSED_BELOW for scored in then):
             return rating.replace(score=0, veto=_build_absence((own or then[0]).evidence_id))
         return rating
+
+    def _list_scores_at(self, option: Option) -> list[OwnScore]:
+        """Return the person's scores of the whole options that share an option's times."""
+        times = {part.target for part in self._list_commitments(option) if part.is_time}
+        return [scored for scored in self.own.scores.values() if times and times <= scored.parts]
 
     def _count_extra_tasks(self, option: Option) -> float:
         """Return the person's work in an option beyond an even share, in average tasks. A single task gives 0."""

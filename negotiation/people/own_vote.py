@@ -137,7 +137,8 @@ class OwnVote:
         chosen = [own.mark for own in self.marks.values() if own.mark.says == "chosen"]
         if any(mark.issue == issue.name for mark in chosen):
             return True
-        return any(own.mark in chosen and target not in option.parts for option, own in self.list_proposals())
+        proposals = [option for option, own in self.list_proposals() if own.mark in chosen]
+        return any(target not in option.parts | option.with_listed_ids().parts for option in proposals)
 
     def has_missed(self, target: Target) -> bool:
         """Return whether the person has voted, but only before this came onto the ballot."""
@@ -180,7 +181,7 @@ class OwnVote:
             match submission:
                 case Agreed() if id in self._log.agreed:
                     option = self._log.agreed[id]
-                    if option.parts.isdisjoint(self._compare_since(id).removed):
+                    if option.with_listed_ids().parts.isdisjoint(self._compare_since(id).removed):
                         self.agreements[id] = option
                 case Vote(card=str(), marks=marks):
                     self._end_agreements({mark.target for mark in marks if not mark.is_in_favour})

@@ -13,8 +13,9 @@ from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Withdrawal
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import Agreed, IssuesReviewed, ProfileChanged, Vote
 from serving.erasure.redaction import HiddenWords
-from tests.fakes.room_people import ScriptedTwin, issue, veto
+from tests.fakes.room_people import ScriptedTwin, issue, make_config, veto
 from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 HEADLINE = "Off to the water!"
@@ -137,6 +138,54 @@ async def test_a_persons_veto_of_a_listed_option_holds_at_the_mediators_hours(la
     room.cara.unchecked = frozenset({"lake"})
     assert (await room.run()).winner.wording
     assert (await room.run(room.paper.parse_vote("cara", None, {label: 0}))).winner.label != label
+
+
+async def propose_hours() -> Outing:
+    room = choose_day(TEXT | {"proposal": [{"label": "Saturday", **HOURS}]}, wait_for_people=True, expected=4)
+    assert (await room.run()).winner.wording
+    return room
+
+
+async def test_votes_for_a_day_keep_its_hours() -> None:
+    room = await propose_hours()
+    result = await room.run(*(room.paper.parse_vote(twin.person, "Saturday", {}) for twin in room.twins))
+    assert result.winner.wording
+
+
+async def test_hours_do_not_save_an_option_that_everybody_votes_against() -> None:
+    room = Outing(TEXT | {"proposal": [{"label": "lake", **HOURS}]}, wait_for_people=True, expected=4)
+    assert (await room.run()).winner.wording
+    result = await room.run(*(room.paper.parse_vote(twin.person, None, {"lake": 0, "hill": 3}) for twin in room.twins))
+    assert result.winner.label == "hill"
+
+
+async def test_a_no_to_a_day_as_a_whole_option_vetoes_its_hours() -> None:
+    room = await propose_hours()
+    *listed, hours = (await room.history()).current.options
+    await room.run(Vote(person="cara", scores={day.id: 0 for day in listed if day.label == "Saturday"}))
+    assert (await room.history()).current.list_vetoers(hours) == {"cara"}
+
+
+async def test_a_twins_later_veto_of_a_day_holds_for_its_hours() -> None:
+    room = await propose_hours()
+    room.cara.rules_out = frozenset({"sat"})
+    assert (await room.run(ProfileChanged(person="cara"))).winner.label == "Sunday"
+
+
+async def test_hours_go_when_their_day_is_removed() -> None:
+    room = await propose_hours()
+    monday = {"id": "mon", "label": "Monday", "start": "2026-06-15T00:00:00Z", "end": "2026-06-16T00:00:00Z"}
+    edited = make_config(["ana", "ben", "cara"], {"issues": [{"name": "day", "options": [DAYS[1], monday]}]})
+    assert (await room.run(IssuesReviewed(issues=edited.proposal.issues))).winner.label == "Sunday"
+
+
+async def test_an_agreement_to_a_listed_option_shows_beside_a_losing_proposal() -> None:
+    room = await propose_hours()
+    room.cara.rates_proposal = 1
+    day = (await room.run(ProfileChanged(person="cara"))).winner
+    assert not day.wording
+    await room.run(Agreed(person="ana", option=day.id))
+    assert (await room.history()).current.counted["ana"].cast_by == "agreement"
 
 
 @pytest.mark.parametrize(("evidence", "told"), [("cara-note", ["No chlorine."]), ("in-no-note", None)])
