@@ -10,7 +10,7 @@ from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_d
 from negotiation.outcomes.personal import describe_work
 from negotiation.outcomes.responses import find_leader, find_response
 from negotiation.outcomes.turnout import get_turnout
-from negotiation.record import state_decision
+from negotiation.record import state_decision, state_result
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance
@@ -33,6 +33,8 @@ def summarise_room(history: RoomHistory) -> Summary:
     decided = history.decision.result if history.decision else None
     warnings = [] if history.is_cancelled else list_warnings(config.proposal)
     closings = tuple(describe_closing(history, record) for record in history.closings)
+    decision = state_decision(history, decided) if decided else ""
+    plain_decision = state_result(history, decided) if decided else ""
 
     return Summary(
         version=history.version,
@@ -50,7 +52,8 @@ def summarise_room(history: RoomHistory) -> Summary:
         provisional=bool(shown and shown.provisional),
         is_best_guess=bool(shown and shown.is_best_guess),
         winner=_name_winner(history, shown) if shown else None,
-        decision=state_decision(history, decided) if decided else "",
+        decision=decision,
+        plain_decision="" if plain_decision == decision else plain_decision,
         closings=closings,
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),
