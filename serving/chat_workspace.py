@@ -209,7 +209,7 @@ class ChatWorkspace:
         room = await load_listed_room(self._journal, notification.room_id)
         if notification.kind != "conflict":  # its words must be erased with their evidence
             text += f" {await self._warn_if_superseded(room)}{notification.text}"
-        return _cite_room(text, room)
+        return _quote_room(text, room)
 
     async def _warn_if_superseded(self, room: ListedRoom) -> str:
         """Return a warning to put before a room's result if later decisions affect it, or else "".
@@ -234,7 +234,7 @@ def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
         text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
-    return _cite_room(text, room, *question.evidence)
+    return _quote_room(text, room, *question.evidence)
 
 
 def _write_record(state: RoomState, warning: str) -> str:
@@ -297,6 +297,11 @@ def _describe_target(room: ListedRoom) -> ToolTarget:
         "status": room.summary.status,
     }
     return ToolTarget(fields, _cite_room("", room))
+
+
+def _quote_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
+    """Cite a room for a text that may repeat its words, so that a withdrawal there hides the answer."""
+    return replace(_cite_room(text, room, *more), quoted_rooms={room.asked.room: room.summary.version})
 
 
 def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
