@@ -226,6 +226,8 @@ def _score_candidates(
 
     A candidate gets the score of its own mark, or else of the best scored option that contains it. Failing both, it
     gets `NOT_CHOSEN_SCORE` if the issue takes one candidate and another was chosen.
+
+    The mediator's own candidates are left out, because a withdrawal could not take them from other people's twins.
     """
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
@@ -239,5 +241,6 @@ def _score_candidates(
                 scores |= {candidate.id: by_option[option.id] for candidate in choice.candidates}
 
     scores |= {mark.candidate: mark.score for mark in marks}
-    candidates = (*issue.candidates, *submission.proposed.get(issue.name, ()))
+    listed = [candidate for candidate in issue.candidates if not candidate.is_mediated]
+    candidates = (*listed, *submission.proposed.get(issue.name, ()))
     return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}

@@ -61,11 +61,14 @@ def _describe_agreement(history: RoomHistory, person: str, option: Option) -> Vo
     proposal = history.build_proposal(history.last_count)
     agreed = _mark_parts(option, person, proposal)
     issues = {mark.issue for mark in agreed}
-    marks = OwnVote(person, history.get_submissions()).marks.values()
-    standing = [marked.mark for marked in marks if marked.mark.issue in issues]
+    own = OwnVote(person, history.get_submissions())
+    standing = [marked.mark for marked in own.marks.values() if marked.mark.issue in issues]
+    earlier = [mark for before in own.agreements.values() for mark in _mark_parts(before, person, proposal)]
 
     vote = Vote(person=person, marks=(*standing, *agreed))
-    return VoteLesson(vote, proposal, (), find_twin_ratings(history, person), is_agreement=not standing)
+    replaced = Vote(person=person, marks=[mark for mark in earlier if mark.issue in issues])
+    expected = find_twin_ratings(history, person)
+    return VoteLesson(vote, proposal, (), expected, replaced=replaced, is_agreement=not standing)
 
 
 def _mark_parts(option: Option, person: str, proposal: RoomQuestion) -> list[Mark]:

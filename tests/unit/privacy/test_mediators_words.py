@@ -4,11 +4,16 @@ from unittest.mock import AsyncMock, Mock, patch
 
 import pytest
 
+from actors.learning import ChoiceLearner
+from negotiation.commands import Agree
+from negotiation.rooms import Rooms
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
+from parley.identity import twin_address
+from parley.rooms.submissions import PassRequested
 from serving.chat_workspace import ChatWorkspace
 from serving.room_index import ListedRoom
-from tests.unit.negotiation.outing import PROPOSAL, Outing
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 HEADLINE = "The lido, as Cara dreads the lake."
 
@@ -43,3 +48,19 @@ async def test_a_chat_about_the_inbox_notes_the_room_that_it_quotes(room: Outing
 
     assert HEADLINE in waiting.text
     assert waiting.quoted_rooms == {listed.asked.room: listed.summary.version}
+
+
+async def test_agreeing_to_a_proposal_ends_an_earlier_agreement_and_stores_none_of_its_words() -> None:
+    room = Outing(EXPLANATION, wait_for_people=True)
+    learner = ChoiceLearner(room.journal, room.clock, AsyncMock(return_value=room.clock.now()), lambda text: False)
+    rooms = Rooms(room.journal, room.clock, learner=learner)
+    lake = (await room.run()).winner
+    await rooms.submit(room.config.proposal.room, Agree("ana", lake.id))
+
+    room.answers = [PROPOSAL]
+    lido = (await room.run(PassRequested(person="cara"))).winner
+    await rooms.submit(room.config.proposal.room, Agree("ana", lido.id))
+
+    choice, retraction = await room.journal.read_all(twin_address("ana"))
+    assert choice.event.decision.best.label == "lake"
+    assert retraction.event.ids == (str(choice.id),)
