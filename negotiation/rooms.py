@@ -21,8 +21,10 @@ from negotiation.state import RoomHistory
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.errors import ClosingConflict, InvalidEventError, RequestError
+from parley.events.base import ByteRange
 from parley.events.room import RoomOpened
-from parley.identity import new_transaction, room_address
+from parley.events.twin import WordsPosted
+from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Clock, Learner, LockingJournal
 from parley.posts import build_question_events
@@ -61,6 +63,7 @@ class Rooms:
         start: Takes the ID of a room with new input, and has it counted. By default, the caller runs the `Room`.
         learner: Lets twins learn from their people's input, in the transaction that stores it.
         find_conflicts: Asks a person's twin whether a decision breaks a limit, which entitles them to reopen it.
+        find_pasted: Takes a person's ID and their comment, and returns the parts of it that others wrote.
     """
 
     def __init__(
@@ -71,12 +74,14 @@ class Rooms:
         start: Callable[[str], Awaitable[object]] = _start_nothing,
         learner: Learner | None = None,
         find_conflicts: FindConflicts | None = None,
+        find_pasted: Callable[[str, str], Awaitable[tuple[ByteRange, ...]]] | None = None,
     ) -> None:
         self._journal = journal
         self._clock = clock
         self._start = start
         self._learner = learner
         self._find_conflicts = find_conflicts
+        self._find_pasted = find_pasted
 
     async def open(
         self, config: RoomConfig, *, guests: Mapping[str, str] | None = None, commit: Commit | None = None
@@ -176,7 +181,8 @@ class Rooms:
             return SubmissionReceipt(submission)
 
         learned = await self._learn(history, given)
-        await self._append([*events, *posted, *learned])  # So a vote overrules no limit that its own reason states.
+        ordered = [*events, *posted, *learned]  # So a vote overrules no limit that its own reason states.
+        await self._append([await self._mark_pasted(new) for new in ordered])
         await self._start(room)
         return _write_receipt(events[-1], submission)
 
@@ -194,7 +200,7 @@ class Rooms:
             with suppress(RequestError):
                 related += build_input_events(history, vote.submission, self._clock)
                 receipt = _write_receipt(related[-1], vote.submission)
-            related += posted
+            related += [await self._mark_pasted(new) for new in posted]
             related += await self._learn(history, vote)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
@@ -215,6 +221,13 @@ class Rooms:
     def _build_posted_reason(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events that post a vote's reason as a comment, if its person asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
+
+    async def _mark_pasted(self, new: NewEvent) -> NewEvent:
+        """Return a twin's copy of a comment with its quotations marked, and any other event as it is."""
+        if not (self._find_pasted and isinstance(new.event, WordsPosted)):
+            return new
+        pasted = await self._find_pasted(parse_owner(new.stream), new.event.text)
+        return new.replace(event=new.event.replace(pasted=pasted))
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""

@@ -12,6 +12,7 @@ from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.spans import overlaps
 from memory.encoders.tokenizer import count_tokens
+from parley.events.base import ByteRange
 from parley.events.imports import AttributedPassage
 from parley.profile.extraction import Author, SourceText
 from parley.records import Value
@@ -282,6 +283,12 @@ def find_provenance(source: SourceText, author: Author, today: date, start: int 
         [(start + offsets[begin], start + offsets[end]) for begin, end in others],
         [(start + offsets[begin], when) for begin, when in entries],
     )
+
+
+def find_pasted(text: str, author: Author) -> tuple[ByteRange, ...]:
+    """Return the parts of a post or a comment that quote other people."""
+    offsets = ByteOffsets(text)
+    return tuple((offsets[begin], offsets[end]) for begin, end in find_foreign_spans(text, author))
 
 
 def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) -> tuple[AttributedPassage, ...]:

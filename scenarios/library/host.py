@@ -3,8 +3,10 @@
 import asyncio
 from collections.abc import Sequence
 from datetime import datetime
+from functools import partial
 from statistics import mode
 
+from ingestion.events.chunking import find_pasted
 from negotiation.audit import AuditedParticipant
 from negotiation.commands import Command, PostComment
 from negotiation.comments import find_next_pass
@@ -20,6 +22,7 @@ from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.clock import next_timestamp
 from parley.errors import LlmError
+from parley.events.base import ByteRange
 from parley.identity import new_transaction, room_address, twin_address
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CountRetried, PassRequested, ProfileChanged
@@ -55,7 +58,10 @@ class VolatileRoomHost:
 
         self._leases = VolatileLeases()
         self._journal = VolatileJournal(settings.clock, self._leases)
-        self._rooms = Rooms(self._journal, _InputClock(twins), learner=build_learner(self._journal, twins))
+        learner = build_learner(self._journal, twins)
+        self._rooms = Rooms(
+            self._journal, _InputClock(twins), learner=learner, find_pasted=partial(_find_pasted, twins)
+        )
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
 
@@ -158,3 +164,9 @@ class VolatileRoomHost:
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         with cache_responses(self._id, self._responses):
             await Room(config, participants, journal, mediator=build_mediator(self._model)).run()
+
+
+async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:
+    """Return the parts of a comment by one of these twins' people that quote others."""
+    author = next(twin.person for twin in twins if twin.person.uid == uid)
+    return find_pasted(text, author)

@@ -1,6 +1,5 @@
 """Messages in a project's conversation or a room's debate. None of them is a vote, or binds anything."""
 
-import asyncio
 from collections.abc import AsyncGenerator, Sequence
 from datetime import datetime
 
@@ -8,7 +7,6 @@ from pydantic import ConfigDict, Field
 
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from ingestion.events.chunking import find_provenance
 from memory.journal.project_context import MessageStore, StoredMessage
 from negotiation.commands import CorrectNote, HideMessage, PostComment, RequestPass, SendPosition
 from negotiation.messages import (
@@ -20,13 +18,10 @@ from negotiation.reopening import Role
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.errors import RequestError
-from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
 from parley.identity import PersonId, RoomId, new_transaction, project_address
 from parley.journal import NewEvent, StoredEvent, has_event, select, select_events
-from parley.people import Person
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_hiding_events, build_message_events, build_withdrawal_events
-from parley.profile.extraction import Author, SourceText
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
 from parley.rooms.public import PublicMessage, publish_message
 from serving.api.operation import operation, route
@@ -222,9 +217,8 @@ async def _write_message(
         return build_message_events(project, message, services.adapters.clock.now())
 
     await require_member(services, body.person, project)
-    person = await services.adapters.registry.get_person(body.person)
-    at = await services.next_event_time(person.uid)
-    pasted = await asyncio.to_thread(_find_pasted, body.text, person, at)
+    at = await services.next_event_time(body.person)
+    pasted = await services.find_pasted(body.person, body.text)
     return build_message_events(project, message, at, [str(earlier.id) for earlier in context], pasted)
 
 
@@ -320,12 +314,6 @@ async def _list_changed(events: Sequence[StoredEvent], store: MessageStore) -> d
             if message:
                 changed[stored.version] = message
     return changed
-
-
-def _find_pasted(text: str, person: Person, at: datetime) -> tuple[ByteRange, ...]:
-    """Return the parts of a person's text, written `at` this time, that quote other people."""
-    author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-    return tuple(find_provenance(SourceText(text=text, written_at=at), author, at.date()).others or ())
 
 
 @route("POST /rooms/{id}/messages", status=201, errors=[404, 409])

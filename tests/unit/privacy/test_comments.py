@@ -8,15 +8,21 @@ from typing import Any
 
 import pytest
 
+from ingestion.events.chunking import find_pasted
 from ingestion.extraction.job import build_extractor
-from negotiation.commands import CastVote
+from negotiation.commands import CastVote, PostComment
 from negotiation.comments import COMMENT_PAUSE, find_next_pass
 from negotiation.messages import write_comment, write_hiding, write_withdrawal
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict
 from negotiation.rooms import Rooms
 from parley.clock import FixedClock
 from parley.errors import LlmUnavailable
+from parley.events.base import ByteRange
+from parley.events.twin import WordsPosted
+from parley.identity import twin_address
+from parley.journal import select_events
 from parley.ports import ChatMessage
+from parley.profile.extraction import Author
 from parley.rooms.debate import Message
 from parley.rooms.submissions import CloseRequested, PassRequested, Reopened
 from tests.unit.actors.world import PROJECT
@@ -247,6 +253,20 @@ async def test_the_organiser_need_not_wait_for_it(group: Group) -> None:
     await comment(group, room, "I love pizza.")
     await group.submit(room, CloseRequested())
     assert (await group.get_history(room)).closed_by == "organiser"
+
+
+@pytest.mark.parametrize("is_reason", [False, True])
+async def test_a_quotation_in_a_comment_is_not_its_authors(group: Group, is_reason: bool) -> None:
+    async def find(uid: str, text: str) -> tuple[ByteRange, ...]:
+        return find_pasted(text, Author(uid=uid, name=uid.title()))
+
+    text = "Voilà, see this.\n\n> I love peanut stew."
+    command = CastVote("ana", option="pizza", why=text, post_why=True) if is_reason else PostComment("ana", text)
+    await Rooms(group.world.journal, group.world.clock, find_pasted=find).submit(await open_room(group), command)
+
+    [words] = select_events(await group.world.journal.read_all(twin_address("ana")), WordsPosted)
+    [(start, end)] = words.pasted
+    assert words.text.encode()[start:end].strip() == b"> I love peanut stew."
 
 
 async def test_a_vote_does_not_overrule_an_allergy_in_its_own_reason(group: Group) -> None:
