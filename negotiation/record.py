@@ -458,12 +458,13 @@ class _Writer:
         """Yield the lines of the decision: each issue's choice, any optional items, and each person's tasks."""
         asked = self._asked
         chosen = {part.issue: part for part in winner.choices}
-        for issue in () if asked.plan else asked.shared_issues:
+        optional = [member.label for member in self._result.members if member.status == "optional"]
+        is_in_headline = asked.plan or (len(asked.issues) == 1 and not optional)
+        for issue in () if is_in_headline else asked.shared_issues:
             choice = chosen.get(issue.name)
             label = choice.label if choice else "left open, because nobody proposed anything"
             yield _capitalise(f"{issue.name}: {label}" if len(asked.issues) > 1 else label)
 
-        optional = [member.label for member in self._result.members if member.status == "optional"]
         yield _format_list("Optional, for those who want it", optional)
 
         for share in self._result.tasks:

@@ -297,7 +297,7 @@ class _Findings:
 
         sentences = [_CAUSES[cause] for cause in causes]
         if not causes and any(objection.kind == "unknown" for _, objection in against):
-            sentences.append("It may not be possible for somebody.")
+            sentences.append("It is still to be confirmed.")
         if not causes and citations:
             sentences.append("Does it fit what the project has settled? The organiser has to confirm that.")
 

@@ -33,7 +33,7 @@ export function createWhy() {
   /** @param {Room} state */
   const update = (state) => {
     current = state;
-    element.hidden = !isActive(state) || !(state.isParticipant || state.record.sections.length);
+    element.hidden = !isActive(state) || !(state.isParticipant || state.record.count || state.record.sections.length);
     redraw(shared, [state.record, state.status], () => renderReasons(state));
     return loadOwn();
   };

@@ -66,7 +66,7 @@ export function renderReasons(state) {
   return [
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
     actions(
-      record.sections.length > 0 && quietButton("Download the record", saveRecord),
+      Boolean(record.count || record.sections.length) && quietButton("Download the record", saveRecord),
       state.may_manage && isAssumed && renderReversal(state),
     ),
   ];

@@ -90,10 +90,10 @@ async def test_only_a_closed_room_has_a_decision() -> None:
     await poll.vote(ana="yn", ben="yn")
     assert "Postgres" not in format_markdown(await read(poll))
     await poll.vote(cem="yn")
-    assert "**Decided: Postgres.**\n\n## Decision" in format_markdown(await read(poll))
+    assert "**Decided: Postgres.**\n\n## Rejected" in format_markdown(await read(poll))
     await poll.submit(Reopened(stays_open=True))
     reopened = format_markdown(await read(poll))
-    assert "## Decision" not in reopened
+    assert "Decided" not in reopened
     assert "earlier result holds" in reopened
     await poll.submit(RoomCancelled())
     assert await poll.read_text("ana") == ["The room was cancelled."]
@@ -106,7 +106,7 @@ async def test_nobody_can_write_markup() -> None:
     await poll.vote(ana="yn", ben="yn", cem="ny")
     await poll.submit(CloseRequested())
     html = MarkdownIt().render(format_markdown(await read(poll)))
-    assert html.count("<h2>Decision") == 1
+    assert "<h2>Decision" not in html
     assert "All agreed" in html
     assert not any(tag in html for tag in ("<img", "<a ", "<code", "<em"))
 

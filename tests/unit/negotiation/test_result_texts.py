@@ -30,39 +30,39 @@ CASES = {
         [FOOD],
         ("yy-", "yny", "~yy"),
         diary=ALLERGY,
-        leading="Pizza leads. Waiting for 1 more person. | Pizza | It came first when the two best rated options were"
+        leading="Pizza leads. Waiting for 1 more person. | It came first when the two best rated options were"
         " compared. | Ana and Ben voted for pizza. | Ruled out: satay. | Assumed: the best-"
         "liked option wins.",
-        public="Decided: pizza. | Pizza | It came first when the two best rated options were compared. | Ana and Ben"
+        public="Decided: pizza. | It came first when the two best rated options were compared. | Ana and Ben"
         " voted for pizza. | Cem can accept pizza if need be. | Ruled out: satay. | Assumed: "
         "the best-liked option wins.",
-        secret="Decided: pizza. | Pizza | It came first when the two best rated options were compared. | Ruled out"
+        secret="Decided: pizza. | It came first when the two best rated options were compared. | Ruled out"
         ": satay. | Assumed: the best-liked option wins.",
     ),
     "outvoted": Case(
         [ask("colour", "green", "white")],
         ("yn", "ny", "y~"),
         leading="No option is ahead so far. Waiting for 1 more person.",
-        public="Decided: green. | Green | It came first when the two best rated options were compared. | Ana and Cem"
+        public="Decided: green. | It came first when the two best rated options were compared. | Ana and Cem"
         " voted for green. | Ben voted against green.",
-        secret="Decided: green. | Green | It came first when the two best rated options were compared. | Assumed: "
+        secret="Decided: green. | It came first when the two best rated options were compared. | Assumed: "
         "the best-liked option wins.",
     ),
     "day": Case(
         [DAYS],
         ("y~", "y~", "ny"),
-        leading="22 January 2031 leads. Waiting for 1 more person. | 22 January 2031 | It came first when the two "
+        leading="22 January 2031 leads. Waiting for 1 more person. | It came first when the two "
         "best rated options were compared. | Ana and Ben voted for 22 January 2031.",
-        public="Decided: 23 January 2031. | 23 January 2031 | It is the only option left. | Cem "
+        public="Decided: 23 January 2031. | It is the only option left. | Cem "
         "voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 if need be. | Ruled out"
         ": 22 January 2031.",
-        secret="Decided: 23 January 2031. | 23 January 2031 | It is the only option left. | Ruled out"
+        secret="Decided: 23 January 2031. | It is the only option left. | Ruled out"
         ": 22 January 2031.",
     ),
     "best attended": Case(
         [DAYS],
         ("y~", "yn", "ny"),
-        leading="22 January 2031 leads. Waiting for 1 more person. | 22 January 2031 | It is the only option left"
+        leading="22 January 2031 leads. Waiting for 1 more person. | It is the only option left"
         ". | Ana and Ben voted for 22 January 2031. | Ruled out: 23 January "
         "2031.",
         public="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 "
@@ -112,21 +112,21 @@ CASES = {
     "yes": Case(
         [TENT],
         ("y", "n", "~"),
-        leading="So far, the answer is no. Waiting for 1 more person. | No | There is no majority for it. | Ben voted"
+        leading="So far, the answer is no. Waiting for 1 more person. | There is no majority for it. | Ben voted"
         " against it. | Ana voted for it. | Assumed: whoever likes what the question names says yes.",
-        public="Decided: yes. | Yes | On balance, the ballots are for it. | Ana voted for it. | Cem can accept it if"
+        public="Decided: yes. | On balance, the ballots are for it. | Ana voted for it. | Cem can accept it if"
         " need be. | Ben voted against it.",
-        secret="Decided: yes. | Yes | On balance, the ballots are for it. | Assumed: whoever likes what the question"
+        secret="Decided: yes. | On balance, the ballots are for it. | Assumed: whoever likes what the question"
         " names says yes.",
     ),
     "no": Case(
         [TENT],
         ("n", "y", "n"),
-        leading="So far, the answer is no. Waiting for 1 more person. | No | There is no majority for it. | Ana voted"
+        leading="So far, the answer is no. Waiting for 1 more person. | There is no majority for it. | Ana voted"
         " against it. | Ben voted for it. | Assumed: whoever likes what the question names says yes.",
-        public="Decided: no. | No | There is no majority for it. | Ana and Cem voted against it. | "
+        public="Decided: no. | There is no majority for it. | Ana and Cem voted against it. | "
         "Refused by most who have a view: Buy a tent. | Ben voted for it.",
-        secret="Decided: no. | No | There is no majority for it. | Refused by most who have a view: "
+        secret="Decided: no. | There is no majority for it. | Refused by most who have a view: "
         "Buy a tent. | Assumed: whoever likes what the question names says yes.",
     ),
     "several issues": Case(
