@@ -150,11 +150,13 @@ class AcceptBallot(RoomCommand):
     Attributes:
         version: That of the ballot which they saw. It is refused if the options have been edited since.
         predicted: The ratings that they were shown, if their twin has yet to cast its ballot.
+        proposal_id: That of the mediator's proposal on it, or "" for none. It is refused if there is another by now.
     """
 
     person: str
     version: int | None = None
     predicted: Ratings | None = None
+    proposal_id: str | None = None
 
     @override
     def read(self, history: RoomHistory) -> RoomInput | None:
@@ -162,6 +164,10 @@ class AcceptBallot(RoomCommand):
         check_version(history, self.version)
         if history.status != "open":
             return None
+
+        proposal = build_ballot_paper(history).mediated
+        if proposal and self.proposal_id not in (None, proposal.id):
+            raise RequestError("There is a new proposal on the ballot.", 409, "Reload the ballot, and answer again.")
         check_filled(history, self.person, self.predicted)
         return RoomInput(BallotAccepted(person=self.person))
 

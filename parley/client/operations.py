@@ -733,16 +733,22 @@ class Operations:
         /rooms/{id}/votes/{uid}.
         """
 
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "delegate"])
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "proposal_id", "delegate"])
     def accept_ballot(
-        self, id: str, uid: str, *, version: int | None = NOT_GIVEN, delegate: bool = NOT_GIVEN
+        self,
+        id: str,
+        uid: str,
+        *,
+        version: int | None = NOT_GIVEN,
+        proposal_id: str | None = NOT_GIVEN,
+        delegate: bool = NOT_GIVEN,
     ) -> models.SubmissionOut:
         """Let your twin's ballot stand as your answer, for the options that it shows.
 
         The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
-        ballot's `version` to get 409 if the options have changed since you read it. An empty ballot, or one
-        with blank rows, gets 409 too. With `delegate`, you leave it to your twin, whatever it knows and
-        whatever leads. It has no effect on a closed room.
+        ballot's `version` and `proposal_id` (empty if it has none) to get 409 if the options have changed since
+        you read it. An empty ballot, or one with blank rows, gets 409 too. With `delegate`, you leave it to
+        your twin, whatever it knows and whatever leads. It has no effect on a closed room.
         """
 
     @operation("POST", "/rooms/{id}/close")

@@ -111,12 +111,19 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
 @route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"))
 async def accept_ballot(
-    services: Services, access: Access, id: Uid, uid: Uid, version: int | None = None, delegate: bool = False
+    services: Services,
+    access: Access,
+    id: Uid,
+    uid: Uid,
+    version: int | None = None,
+    proposal_id: str | None = None,
+    delegate: bool = False,
 ) -> SubmissionOut:
     """Let your twin's ballot stand as your answer, for the options that it shows.
 
     The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
-    to get 409 if the options have changed since you read it. An empty ballot, or one with blank rows, gets 409 too.
+    and `proposal_id` (empty if it has none) to get 409 if the options have changed since you read it. An empty ballot,
+    or one with blank rows, gets 409 too.
     With `delegate`, you leave it to your twin, whatever it knows and whatever leads. It has no effect on a closed room.
     """
     if delegate:
@@ -127,5 +134,5 @@ async def accept_ballot(
     predicted = None
     if view.status == "open" and not view.own.has_twin_rated:  # They saw the ballot of their invitation.
         predicted = await predict_ratings(services, uid, view.own.build_ballot_question())
-    receipt = await services.rooms.submit(id, AcceptBallot(uid, version, predicted))
+    receipt = await services.rooms.submit(id, AcceptBallot(uid, version, predicted, proposal_id))
     return SubmissionOut(id=receipt.id)

@@ -110,7 +110,7 @@ function renderJoinForm(me, token, invitation) {
       throw error;
     });
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
-    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid, ballot.getVersion());
+    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid, ballot);
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");

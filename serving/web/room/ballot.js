@@ -143,15 +143,16 @@ export function createBallot(onChange) {
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
   const isEmpty = () => !shown.length && !proposal;
-  return { element, show, read, clearIdeas, isEmpty, isMarked, isLeftToTwin, getVersion: () => version };
+  return { element, show, collect, read, clearIdeas, isEmpty, isMarked, isLeftToTwin, getVersion: () => version };
 }
 
 /** @param {ReturnType<typeof createBallot>} ballot */
 export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right" : "Send my answer");
 
-/** @param {string} id @param {string} uid @param {number} version */
-export async function acceptBallot(id, uid, version) {
-  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version });
+/** @param {string} id @param {string} uid @param {ReturnType<typeof createBallot>} ballot */
+export async function acceptBallot(id, uid, ballot) {
+  const { version, proposal_id = "" } = ballot.collect();
+  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version, proposal_id });
   toast("Your answer is in.");
 }
 

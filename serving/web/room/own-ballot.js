@@ -64,7 +64,7 @@ export function createOwnBallot(first) {
   const submit = () => {
     if (!objection.hidden) return sendObjection();
     if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
-    return acceptBallot(ids.id, ids.uid, ballot.getVersion()).finally(announceChange);
+    return acceptBallot(ids.id, ids.uid, ballot).finally(announceChange);
   };
   const giveScores = () => {
     const version = ballot.getVersion();

@@ -7,7 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from actors.learning import ChoiceLearner
-from negotiation.commands import CastVote, SendPosition, TakeSeat
+from negotiation.commands import AcceptBallot, CastVote, SendPosition, TakeSeat
 from negotiation.rooms import Rooms
 from negotiation.seats import ApprovalNeeded, NotSeated
 from parley.errors import RequestError
@@ -15,6 +15,7 @@ from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.rooms.submissions import CloseRequested, ContextChanged, Joined
+from tests.unit.negotiation.outing import PROPOSAL, Outing
 from tests.unit.privacy.group import Group
 
 
@@ -138,3 +139,11 @@ async def test_news_reaches_the_rooms_that_are_still_open(group: Group, rooms: R
 
     stored = await rooms.submit_to_all([closing, "deleted", room], ContextChanged(), close_and_commit)
     assert [event.stream for event in stored] == [room_address(room)]
+
+
+async def test_a_ballot_from_before_a_proposal_cannot_be_accepted() -> None:
+    outing = Outing(PROPOSAL, wait_for_people=True)
+    await outing.run()
+
+    with pytest.raises(RequestError, match="new proposal"):
+        AcceptBallot("ana", proposal_id="").read(await outing.history())
