@@ -114,10 +114,12 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
 def state_decision(history: RoomHistory, result: Result) -> str:
     """Return the headline of a closing for lists and mail, which show no count. So it says if the result is not firm.
 
-    It is the mediator's as long as that stands, so whatever stores it has to follow withdrawals.
+    It is the mediator's as long as that stands, so whatever stores it has to follow withdrawals. Code words a result
+    that crosses a red line, which has to say so first.
     """
     text = history.debate.find_text(result.winner) if result.outcome not in ("failed", "cancelled") else None
-    if not (text and text.headline):
+    is_crossing = result.winner and history.debate.list_crossed(result.winner)
+    if is_crossing or not (text and text.headline):
         return state_result(history, result)
     caveats = [fill_phrase(caveat, text.translations) for caveat in _list_caveats(result)]
     return " ".join([text.headline, *caveats])

@@ -68,6 +68,12 @@ async def test_the_count_line_begins_with_a_crossed_red_line() -> None:
     assert (await read(room)).count.startswith("This crosses a red line for Cara. The vote is still open.")
 
 
+async def test_mail_begins_with_a_crossed_red_line() -> None:
+    room = Outing(TEXT | {"red_lines": [{"message": 2, "words": "I will not agree", "crossed": True}]})
+    await room.run()
+    assert summarise_room(await room.history()).decision.startswith("This crosses a participant's red line.")
+
+
 async def test_code_replaces_a_headline_that_stays_struck() -> None:
     room = Outing(TEXT)
     room.cara.strikes = "water"
