@@ -37,7 +37,7 @@ from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue, ValueClaim
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
-from parley.text.credentials import has_credentials
+from parley.text.credentials import has_credentials, mask_secrets
 from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
 
 _MAX_EXPANSION_CHARS = 500
@@ -362,7 +362,8 @@ class GroundedBatch:
         project = get_numbered(self.projects, more.project, "project") if more.project else None
         scope = Scope(project=project, occasion=(more.occasion or "").removeprefix("for ") or None)
         statement = _assign_audience(source.assign_scope(statement, scope, everywhere=more.everywhere), claim)
-        if has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}\n{statement.wording}"):
+        words_a_secret = mask_secrets(statement.wording) != statement.wording
+        if words_a_secret or has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}"):
             statement = statement.make_private(confidential=True)
         statement = _keep_secret(statement, self.known)
         return _supersede(statement, self._look_up(more.replaces))

@@ -90,3 +90,14 @@ def test_a_chat_that_names_them_and_every_other_speaker_is_split_by_code() -> No
     chat = b"Ben: Shall I book?\nAna: I think so.\nBen: I will."
     document, _ = parse_upload(UPLOAD.person, "chat.txt", chat, NOW, has_llm=True)
     assert [item.author for item in document.items] == ["Ben", "Ana", "Ben"]
+
+
+@pytest.mark.parametrize(
+    ("wording", "audience"),
+    [("I am to pass on that from April 2027 the yard shuts early.", "group"), ("The yard's PIN is 4711.", "self")],
+)
+async def test_only_a_secret_in_a_wording_overrules_its_audience(wording: str, audience: str) -> None:
+    fact = claim("knowledge", "yard shuts early", "Yard") | {"detail": "shut", "audience": "group", "wording": wording}
+    core = await import_note("The yard shuts early.", ScriptedExtraction([fact]))
+    [entry] = (await core.twin.memory.profile()).current
+    assert entry.audience == audience
