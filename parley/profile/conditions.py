@@ -139,7 +139,7 @@ class Offer(BaseValue, title="Help I can give"):
 
 
 class Condition(ExtractedClaim):
-    """object is possible only if detail."""
+    """A hard limit, not a concession: object is possible only if detail."""
 
     kind: Literal["conditional"]
     object: str
