@@ -8,7 +8,8 @@ not read the debate.
 - decision: what they need in order to act, complete without the headline: who, what, when, and any rule that keeps \
 somebody safe. Settle the details that would bring the dispute back.
 - reasons: what each member gets, and the facts that settled it. Introduce a fact that only one of them knew as news.
-- alternatives: only the serious rivals. Admit who preferred them, and say why they lost.
+- alternatives: the serious rivals, and any listed option that a reader would ask about. Admit who preferred them, and \
+give the true reason why they lost, or none.
 - dissent: objections that still stand, at their true strength.
 - open_points: what must be confirmed, and the fallback.
 - next_steps: a few suggestions, each with an owner and a date.
@@ -22,8 +23,9 @@ debate does.
 What the `debate` and the `project` say is public. Honour what you are told `in_confidence` and in \
 `unsent_positions`, also in the fallback, but never mention it, borrow its words, hint at it or let its person stand \
 out, as they would if you named all the others. Explain the decision by true, public reasons alone. A safety rule is \
-no hint if its line names nobody and gives no cause ("No peanuts are served"). From an unsent position you may give \
-the need, without its person or personal details.
+no hint if its line names nobody and gives no cause ("No peanuts are served"). State one for each allergen that the \
+decision has to avoid, and have the cook told. From an unsent position you may give the need, without its person or \
+personal details.
 
 If your `job` is "propose", you may pick, combine or add conditions. Your proposal wins if it is possible for all, \
 most are for it, and they prefer it to what `leads`. If you cannot improve on what leads, explain that instead. \

@@ -451,8 +451,11 @@ class _Writer:
 
         yield from describe_ignored_dates(config)
         yield from self._cite_context("not_applied")
-        yield from self._list_task_assumptions()
-        if self.winner and not self._history.debate.find_text(self.winner):
+
+        is_by_code = not self._history.debate.find_text(self.winner)
+        if is_by_code or any(task.hours and not task.is_fixed for task in asked.tasks):
+            yield from self._list_task_assumptions()
+        if self.winner and is_by_code:
             twins_count = len(self._shown.votes.voters) < len(asked.participants) or bool(self._result.ruled_out)
             yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
 
