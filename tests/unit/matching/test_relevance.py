@@ -33,12 +33,12 @@ LIMITS: dict[str, ProfileValue] = {
 }
 
 
-def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> tuple[LimitCheck, ...]:
+def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> list[LimitCheck]:
     (option,) = (
         candidate for candidate in list_match_options(proposal.issues[0]).values() if candidate.candidate.label == label
     )
     request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
-    return screen_option(request, option, request.profile.limits).checks
+    return screen_option(request, option, request.profile.limits)
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,8 @@ def test_an_unknown_dish_that_is_added_to_a_dinner_brings_a_question() -> None:
 def test_a_long_description_hides_no_likely_allergen() -> None:
     option = make_option("A fragrant curry simmered patiently overnight according to Priya's treasured notebook")
     request = make_request(make_profile(PEANUTS), option)
-    assert screen_option(request, option, request.profile.limits).suspected
+    [found] = screen_option(request, option, request.profile.limits)
+    assert found.status == "unknown"
 
 
 @pytest.mark.parametrize(
@@ -108,7 +109,7 @@ def test_veto_of_a_possible_idiom_has_a_question(
 ) -> None:
     option = make_option(label)
     request = make_request(make_profile(value), option, question=question)
-    [found] = screen_option(request, option, request.profile.limits).checks
+    [found] = screen_option(request, option, request.profile.limits)
     assert (found.status, bool(found.question)) == ("violated", is_asked)
 
 

@@ -7,7 +7,7 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from actors.matching.tables import screen_option
+from actors.matching.tables import check_dish, screen_option
 from parley.attributes import AccessFeature, DietName, LimitCheck
 from parley.issues.choice import ChoiceIssue
 from parley.profile.access import AccessNeed
@@ -34,7 +34,7 @@ def check(value: ProfileValue, option: MatchOption) -> LimitCheck:
         id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
     )
     topics = {} if option.issue == "Choice" else find_topics_by_issue(proposal)
-    return screen_option(make_request(profile, topics=topics), option, profile.limits).checks[0]
+    return screen_option(make_request(profile, topics=topics), option, profile.limits)[0]
 
 
 def read_cases() -> Iterator[tuple[str, str]]:
@@ -140,4 +140,4 @@ def test_a_part_of_a_name_can_show_an_allergen_but_not_hide_one(allergen: str, d
 
 def test_a_partly_known_dish_raises_no_suspicion_that_would_overrule_an_llm() -> None:
     profile = make_profile(Allergy(allergen="peanut"))
-    assert not screen_option(make_request(profile), make_option("Butterkekse"), profile.limits).suspected
+    assert not check_dish(make_request(profile), make_option("Butterkekse"), profile.limits)

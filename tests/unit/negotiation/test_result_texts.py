@@ -56,8 +56,7 @@ CASES = {
         public="Decided: 23 January 2031. | It is the only option left. | Cem "
         "voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 if need be. | Ruled out"
         ": 22 January 2031.",
-        secret="Decided: 23 January 2031. | It is the only option left. | Ruled out"
-        ": 22 January 2031.",
+        secret="Decided: 23 January 2031. | It is the only option left. | Ruled out: 22 January 2031.",
     ),
     "best attended": Case(
         [DAYS],

@@ -4,6 +4,7 @@ from collections.abc import AsyncGenerator
 from types import SimpleNamespace
 from typing import Any, cast
 
+from negotiation.rooms import Rooms
 from negotiation.visibility import Reader
 from serving.api import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
@@ -24,6 +25,7 @@ async def test_stream_continues_past_a_result_while_a_submission_is_uncounted() 
     services = SimpleNamespace(
         adapters=SimpleNamespace(journal=harness.journal),
         notifier=SimpleNamespace(watch=watch),
+        rooms=Rooms(harness.journal, harness.clock),
     )
     events = [event async for event in rooms._follow_events("r1", 0, Reader(insider=True), cast(Any, services))]
     assert [event.id for event in events] == [str(number) for number in range(1, len(events) + 1)]
