@@ -59,7 +59,7 @@ class Submissions(Mapping[str, Submission]):
 
         The change of profile that is stored with a comment is a part of that message.
         """
-        given = []
+        given: list[Submission] = []
         for submission, following in pairwise([*self.get_own(person).values(), None]):
             is_comment = isinstance(submission, ProfileChanged) and following and following.kind == "comment"
             if submission and not (is_comment or isinstance(submission, Message | Withdrawal)):
