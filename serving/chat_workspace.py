@@ -75,7 +75,7 @@ class ChatWorkspace:
 
         warning = await self._warn_if_superseded(listed)
         record = _cite_room(_write_record(state, warning), listed)
-        twins_ratings = await list_own_ratings(view, person, self._services)
+        twins_ratings = await list_own_ratings(self._services, self._act_as(person), person, view)
         reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
         return ParticipantReport(
             replace(record, quoted_rooms={state.room_id: view.version}),

@@ -103,7 +103,7 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
     ballot.proposal = view.own.fill_proposal()
     if reasons:
-        ballot.ratings = await list_own_ratings(view, uid, services)
+        ballot.ratings = await list_own_ratings(services, access, uid, view)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
     return ballot
 

@@ -112,7 +112,8 @@ async def change_disclosure(services: Services, access: Access, uid: Uid, id: Ui
     return await twin.call(ProfileEditor.get_disclosure, id)
 
 
-async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list[OwnRating]:
+@operation(is_self("uid"))
+async def list_own_ratings(services: Services, access: Access, uid: str, view: RoomView) -> list[OwnRating]:
     """List a twin's score for each candidate, with its evidence, for its own person alone."""
     rated = view.own.list_ratings()
     if not rated:
