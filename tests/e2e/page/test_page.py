@@ -148,7 +148,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.press("Continue")
     tab.type("How many are you?", "")
     tab.press("Ask the group")
-    expect(tab.record).to_contain_text("leads")
+    expect(tab.record).to_contain_text("In the lead: Saturday")
     tab.press("Close the room")
     tab.press("Close it now")
     tab.expect_text("Closed by the organiser")
