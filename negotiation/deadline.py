@@ -27,7 +27,11 @@ _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we mee
 
 def find_deadline(history: RoomHistory) -> datetime | None:
     """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
-    if history.status != "open" or not (history.get_config().wait_for_people or history.waiting_for):
+    if history.status != "open":
+        return None
+
+    needs_people = history.get_config().wait_for_people or history.is_unjudged_plan(history.last_count.result)
+    if not (needs_people or history.waiting_for):
         return None
 
     assert history.open_since is not None

@@ -54,7 +54,7 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
     if result.waiting_for or find_next_pass(history):
         return None
     if not history.get_config().wait_for_people:
-        return "twins"
+        return None if history.is_unjudged_plan(result) else "twins"
     return "answered" if _has_all_answers(history, result, members) else None
 
 

@@ -247,6 +247,8 @@ def _state_lead(history: RoomHistory, result: Result) -> str:
     winner = result.winner
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
+    if history.is_unjudged_plan(result) and not (result.turnout or result.waiting_for):
+        return "The twins cannot judge this plan. Waiting for people to answer."
 
     if _awaits_consent(result):
         lead = _AWAITING_CONSENT

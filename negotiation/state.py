@@ -270,6 +270,10 @@ class RoomHistory:
         is_review = config.proposal.plan is not None and not config.wait_for_people
         return is_review and not self.get_submissions(record).select(CloseRequested)
 
+    def is_unjudged_plan(self, result: Result | None) -> bool:
+        """Return whether a result says that no twin can judge the room's plan, so that people have to."""
+        return result is not None and result.outcome == "no_opinion" and self.get_config().proposal.plan is not None
+
     def list_since_closing[Selected](self, kind: type[Selected]) -> list[Selected]:
         """Return the submissions of one type since the room last closed, or all if it never has. Oldest first."""
         counted = self._count_submissions(self.decision) if self.decision else 0

@@ -8,6 +8,7 @@ import pytest
 
 from actors.matching.job import build_matcher
 from graph.projection import build_project_facts
+from negotiation.deadline import find_deadline
 from negotiation.parsing.interface import ParseRequest
 from negotiation.plans.reading import parse_plan
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
@@ -54,6 +55,17 @@ async def test_having_nothing_against_a_plan_neither_accepts_nor_blocks_it(group
     assert (await submit(group, "Hiking, €20 each")).status == "accepted"
     await add_entry(group, "ben", TextLimit(text="No pork", topic="food", excludes=("pork",)))
     assert (await submit(group, "Bowling, €20 each")).status == "awaiting_people"
+
+
+async def test_a_plan_that_no_twin_can_judge_stays_open_and_asks_people(group: Group) -> None:
+    room = (await submit(group, "Bowling, €20 each")).room_id
+    history = await group.get_history(room)
+    assert history.list_open_questions("ben")
+    assert find_deadline(history) is not None
+    assert "Waiting for people" in (await group.view(room, "ben")).build_record().headline
+
+    await group.vote(room, "ben", option="yes")
+    assert (await group.read(room, "ben")).review.status == "accepted"
 
 
 async def test_revisions_with_close_prices_are_judged_by_the_real_limit(group: Group) -> None:
