@@ -17,7 +17,7 @@ from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
 from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
 from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
 
 ANA = "ana-dinner"
 BEN = "ben-dinner"
@@ -36,6 +36,8 @@ class PausedModel(ModelEndpoint):
         if request.schema_name == "Speech" and '"debate"' in request.prompt:
             self.replies.append(request)
             self.resume.wait()
+        elif request.schema_name == "Speech":  # Only a twin with an entry in reserve is asked to reply.
+            return ChatReply({"text": "Something fresh, please.", "used": [1], "reserve": [2]})
         return super().reply_to(request)
 
 
@@ -68,7 +70,8 @@ def api(actor_server: RunningServer) -> Iterator[ApiClient]:
     api = ApiClient.at(actor_server.url)
     with closing(api.http):
         assert list_actors(actor_server) == {}
-        api.create_group("dinner", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
+        files = {"ana": {"a.md": f"{LIKES_SUSHI}I like pizza.\n"}, "ben": {"b.md": "I like pizza.\nI love sushi.\n"}}
+        api.create_group("dinner", files)
         for person in (ANA, BEN):
             api.opt_in(person, "dinner")
         yield api
