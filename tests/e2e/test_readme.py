@@ -147,7 +147,9 @@ async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -
         wait="120",
     )
     with client, patch.object(planner, "show") as show:
-        await asyncio.gather(planning, asyncio.to_thread(accept_as_mia))
+        async with asyncio.TaskGroup() as running:  # A planner that outlived a failure would break later tests.
+            running.create_task(planning)
+            await asyncio.to_thread(accept_as_mia)
         assert ("Canoe trip",) in [decision.items for decision in client.list_decisions("recipes")]
 
 
