@@ -9,11 +9,13 @@ PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/histories tests/unit
+# All end-to-end tests would take CI beyond 30 minutes. These guard what cannot be undone: a leak, and an upgrade.
+E2E_IN_CI := tests/e2e/test_privacy.py tests/e2e/test_markers.py tests/e2e/test_upgrade.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-ci test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -43,6 +45,10 @@ test-slow: .venv/.dev ## Test the rest: every feature on a server, fuzzing, cras
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PYTEST) -m slow --ignore $(ALONE)
+
+test-ci: .venv/.dev ## Run the part of test-slow for which CI has time
+	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
+	@$(PYTEST) -m slow $(QUICK) tests/architecture tests/integration $(E2E_IN_CI)
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
