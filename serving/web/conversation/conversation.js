@@ -2,6 +2,7 @@
 
 import { h, redraw } from "../lib/dom.js";
 import { formatTime } from "../lib/format.js";
+import { renderMarkdown } from "../lib/markdown.js";
 import { actions, avatar, button, field, form, hue, openFormDialog, quietButton } from "../lib/widgets.js";
 
 const MAX_LENGTH = 4000;
@@ -73,7 +74,7 @@ function renderMessage(message, colour, answered, controls) {
         !is_withdrawn && controls,
       ),
       replies_to && renderReference(answered),
-      text && h("p", { dir: "auto" }, text),
+      text && renderMarkdown(text),
     ),
   );
 }

@@ -3,6 +3,7 @@
 import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
+import { renderMarkdown } from "../lib/markdown.js";
 import { checkbox, field, form, input, quietButton, section, tag } from "../lib/widgets.js";
 
 const PAGE_SIZE = 5;
@@ -63,7 +64,7 @@ function renderDecision(decision) {
     "li",
     h("p", decision.question),
     h("p", h("strong", decision.headline || decision.result)),
-    decision.wording && h("p", decision.wording),
+    decision.wording && renderMarkdown(decision.wording),
     items.length > 0 &&
       h(
         "ul",

@@ -3,6 +3,7 @@
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
+import { renderInlineMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderNextStep, renderReversal } from "./manage.js";
 import { isProposed, renderForYou } from "./response.js";
@@ -23,7 +24,7 @@ export function renderHeadline(state) {
   const times = new Set(listChosen(state).map((candidate) => describeTime(candidate, state)));
   return [
     isProposed(state) && (isMediated || !voted.length) && h("p.kicker", "The twins propose"),
-    h("h2.headline", { dir: "auto" }, record.headline),
+    h("h2.headline", { dir: "auto" }, renderInlineMarkdown(record.headline)),
     (isMediated || state.status !== "open") && h("p.count", { dir: "auto" }, record.count), // It may name a red line.
     renderForYou(for_you),
     !state.isParticipant && [...times].map((time) => h("p", capitalise(time))),
@@ -74,7 +75,7 @@ export function renderReasons(state) {
 
 /** @param {Api.RecordSection} section */
 function renderSection({ name, title, lines }) {
-  const items = lines.map((line) => h("li", { dir: "auto" }, line));
+  const items = lines.map((line) => h("li", { dir: "auto" }, renderInlineMarkdown(line)));
   return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
 }
 
