@@ -56,8 +56,12 @@ _BARE_NUMBER = (
 )
 _ACCESS_WORD = r"(?:\b(?:pin(?![- ]?(?:up|board|wheel|point))|tan|otp|cv[vc]2?|geheimzahl|geheimnummer|pass ?code|lock ?box|key ?(?:box|safe|pad)|(?:number|bike|pad)? ?lock|safe|alarm|[ck]ombination|zugang|zutritt|schloss|schlüsselkasten|tresor|alarmanlage)\b|(?<!postal )(?<!zip )(?<!area )(?<!dress )(?<!source )(?<!country )(?<!colour )(?<!discount )(?<!course )(?<!post)\bcode\b)"
 _ACCOUNT = r"\b(?:passport|ssn|social security|national insurance|tax (?:id|number|no\.?)|id(?:entity)? card|iban|sort code|sort|acc(?:oun)?t|reisepass|pass|personalausweis|ausweis\w*|konto\w*|steuer-?id\w*|sozialversicherung\w*)\b"
+_FEW_WORDS = r"[^.;!?\n\d€$£]{1,30}?"
+_AT_LEAST_SIX = r"(?=(?-i:[A-Z\d][ -]?){6})"
+"""The length of an account's or a document's number. A shorter one near "account" is its balance."""
 _NEARBY = re.compile(
-    rf"(?:{_ACCESS_WORD}|{_ACCOUNT})[^.;!?\n\d€$£]{{1,30}}?{_BARE_NUMBER}"
+    rf"{_ACCESS_WORD}{_FEW_WORDS}{_BARE_NUMBER}"
+    rf"|{_ACCOUNT}{_FEW_WORDS}{_AT_LEAST_SIX}{_BARE_NUMBER}"
     rf"|\b(?:type|enter|press|dial|punch in|key in|tipp\w*|drück\w*|gib)\s(?:in\s)?{_BARE_NUMBER}"
     rf"|\buse\s{_BARE_NUMBER}\s(?:for|at|on)\s(?:\w+\s){{0,2}}?{_LOCKED_THING}\b"
     rf"|\b(?:get|come|let yourself|komm\w*|kommst)\s(?:in|into|rein|hinein)\b[^.;!?\n\d]{{0,25}}?\b(?:with|mit)\s{_BARE_NUMBER}",

@@ -41,6 +41,11 @@ def test_unlabelled_number_needs_valid_checksum(text: str) -> None:
     assert not has_credentials(text)
 
 
+def test_the_balance_of_an_account_is_no_credential() -> None:
+    assert not has_credentials("The club account holds 2400, so the roof must wait.")
+    assert has_credentials("Pay it into the club account, 24009137.")
+
+
 def test_redaction_keeps_other_text() -> None:
     assert redact_credentials("I like tea. My PIN is 4711. Bring a cake.") == "I like tea. My …. Bring a cake."
 
