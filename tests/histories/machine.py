@@ -220,6 +220,8 @@ class RoomMachine(RuleBasedStateMachine):
                     person.proposals[mark.candidate] = answer == "yes"
                     continue
                 item = self.referee.find_item(mark.candidate)
+                if item.is_time and person.shown:  # A voter is asked about a later time by this question.
+                    person.see([item])
                 if answer == "no":
                     person.ruled_out.add(item)
                 else:
