@@ -26,7 +26,7 @@ from parley.records import Value
 from parley.rooms.debate import DraftRecord, Line, Message, RedLine, Section
 from parley.rooms.question import RoomQuestion
 
-_MAX_WORDS = 500  # a page
+_MAX_WORDS = 550  # a page
 _MAX_NOTES = 20  # of the project, the latest
 
 
