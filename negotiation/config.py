@@ -53,6 +53,7 @@ class RoomRequest(RoomTerms):
     project: str
     question: str
     participants: tuple[str, ...]
+    title: str | None = None  # default: the parser's
     issues: tuple[IssueRequest, ...] = ()
     goal: Goal | None = None
     topics: tuple[Topic, ...] | None = None  # default: found in the question and its options
@@ -120,7 +121,7 @@ def build_room_config(
         model=environment.model,
         names=parse_request.participants,
         read_by="planner" if request.issues and not has_llm_failed else parsed.parsed_by,
-        title=parsed.title,
+        title=request.title or parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         unused=parsed.unused,

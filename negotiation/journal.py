@@ -20,7 +20,7 @@ from parley.clock import next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
-from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, sanitize_title, twin_address
+from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select
 from parley.options import MAX_FIXED_PERIOD, Candidate, Option
@@ -147,7 +147,7 @@ class _Decision:
             bookings[person] = Booking(
                 room=proposal.room,
                 project=proposal.project,
-                title=sanitize_title(self._config.title or proposal.question, "Decision"),
+                title=self._config.short_title,
                 slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
                 uids=tuple(own),
                 checked_version=ballots[person].booking_version if person in ballots else None,

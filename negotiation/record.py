@@ -81,6 +81,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     """Return the record of a room in any state. It is meant to be passed on, so it lacks the reader's own part."""
     shown = Visibility(history, replace(reader, person=None))
     record = DecisionRecord(
+        title=history.get_config().short_title,
         question=history.get_config().proposal.question,
         status=history.status,
         byline=_write_byline(history, {}),
@@ -143,7 +144,10 @@ def label_winner(winner: Option, asked: RoomQuestion) -> str:
 
 def format_markdown(record: DecisionRecord) -> str:
     """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
-    blocks = [f"# {_escape(record.question)}", _escape(record.byline), f"**{_escape(record.headline)}**"]
+    blocks = [f"# {_escape(record.title)}"]
+    if record.question != record.title:
+        blocks.append(_escape(record.question))
+    blocks += [_escape(record.byline), f"**{_escape(record.headline)}**"]
     for section in record.sections:
         blocks += [f"## {_escape(section.title)}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
     return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"

@@ -141,6 +141,7 @@ class RoomState(_Shown):
 
     room_id: RoomId
     project: ProjectId
+    title: str = Field(description="A short name for the room.")
     question: str
     status: RoomStatus
     phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
@@ -282,6 +283,7 @@ class RoomView:
         return RoomState(
             room_id=proposal.room,
             project=proposal.project,
+            title=config.short_title,
             question=proposal.question,
             status=history.status,
             phase=history.phase,

@@ -337,7 +337,7 @@ class Visibility:
             best_guess=result.is_best_guess,
             pending=self._publish_pending(result),
             llm_failure=result.llm_failure,
-            questions=tuple(question.place_in(asked.room, asked.question) for question in own),
+            questions=tuple(question.place_in(asked.room, self.history.get_config().short_title) for question in own),
             members=PublicMember.pick_each(member for member in result.members if self._shows_label(member.label)),
             ruled_out=self._list_ruled_out(record, result),
             ineligible=PublicIneligible.pick_each(ineligible),

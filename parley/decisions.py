@@ -57,6 +57,7 @@ class LoggedDecision(Value):
 class ExplainedDecision(LoggedDecision):
     """A decision for one reader."""
 
+    title: str = Field(description="That of its room, or the topic of its context entry.")
     headline: str = Field(default="", description="That of its record, if the mediator wrote that for this reader.")
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")

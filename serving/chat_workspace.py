@@ -292,6 +292,7 @@ def _describe_target(room: ListedRoom) -> ToolTarget:
         "room": room.asked.room,
         "in project": room.asked.project,
         "asked": f"{room.asked.asked_at:%Y-%m-%d}",
+        "title": room.title,
         "question": shorten(room.asked.question, 300),
         "options": list(room.summary.options),
         "status": room.summary.status,
@@ -313,5 +314,5 @@ def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     evidence = Evidence(
         id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
     )
-    link = PageLink(label=shorten(question, 60, placeholder="…"), fragment=f"#/rooms/{room.asked.room}")
+    link = PageLink(label=room.title, fragment=f"#/rooms/{room.asked.room}")
     return ToolResult(text, (evidence, *more), link)

@@ -20,7 +20,7 @@ from parley.events.room import RoomOpened
 from parley.identity import room_address
 from parley.journal import StoredEvent
 from parley.ports import Journal
-from parley.rooms.config import RoomConfig
+from parley.rooms.config import RoomConfig, shorten_title
 from parley.rooms.outcomes import Question
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.summary import Closing, Standing
@@ -70,6 +70,11 @@ class ListedRoom:
         cited = result or events[0]
         version = result.version if result else None
         return cls(cited.stream, asked, summary, closings, questions, version, str(cited.id), cited.occurred_at)
+
+    @property
+    def title(self) -> str:
+        """The same as `RoomConfig.short_title`."""
+        return shorten_title(self.asked.title or self.asked.question)
 
     @cached_property
     def closings(self) -> tuple[Closing, ...]:

@@ -31,11 +31,13 @@ class RoomConflict:
     """All that speaks against one room's decision, or against a vote in it. Only its person may see it.
 
     Attributes:
+        title: The room's.
         sequel: Says that the decision is provisional, or was superseded. Even then it may have been acted on.
     """
 
     query: ConflictQuery
     causes: Sequence[ConflictCause]
+    title: str
     sequel: str = ""
 
     @property
@@ -73,12 +75,11 @@ class RoomConflict:
 
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
-        question = sanitize_title(self.query.proposal.question, "a question")
         if self.query.against == "decision":
             standing = self.sequel or "The decision stands, and nobody else has been told."
-            return f"On “{question}” the group chose {problem} {standing}"
+            return f"On “{self.title}” the group chose {problem} {standing}"
         advice = "Please confirm or change your vote." if self.is_hard else "Your vote stands unless you change it."
-        return f"On “{question}” you voted for {problem} {advice}"
+        return f"On “{self.title}” you voted for {problem} {advice}"
 
 
 async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, now: datetime) -> RoomConflict | None:
@@ -100,7 +101,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     causes = [cause for cause in await ask_twin(query) if not _is_accepted(cause, own, history)]
     if query.against == "decision":
         causes = [cause for cause in causes if not _was_counted(cause, person, history.current)]
-    return RoomConflict(query, causes) if causes else None
+    return RoomConflict(query, causes, history.get_config().short_title) if causes else None
 
 
 def is_current(history: RoomHistory, now: datetime) -> bool:

@@ -85,7 +85,7 @@ class ParsedQuestion(Value):
         issues: At least one.
         timezone: The time zone of the room.
         parsed_by: Which implementation produced this.
-        title: A short name for the occasion, such as "Dinner". Empty if the question gives none.
+        title: A short name for the matter, such as "Dinner". Offline, only if the question starts with one.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
         period: The days over which the tasks are to be done.

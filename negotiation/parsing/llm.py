@@ -232,7 +232,9 @@ class QuestionOutput(Value):
     )
     issues: list[Annotated[IssueOutput, Field(discriminator="type")]]
     title: str | None = Field(
-        default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
+        default=None,
+        description='always give it: the occasion or matter in 2-5 words, for lists and calendars: "Team dinner", '
+        '"Choice of database". In the language of the question, and from it alone. No date or answer',
     )
     rules: RoomRules = RoomRules()
     max_hours: list[HoursOutput] = Field(default=[], description="limits on one person's hours of tasks, in all")

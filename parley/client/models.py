@@ -515,6 +515,7 @@ class DecisionRecord(Model):
     Code always writes `notes`, and adds the count's faults to `open_points`.
     """
 
+    title: str
     question: str
     status: Literal["draft", "open", "closed", "cancelled"]
     byline: str
@@ -939,7 +940,7 @@ class InvitationOut(Model):
 
     project: str
     title: str | None = None
-    """The project's. A link to a room does not show it."""
+    """That of the `room`, or of the project if the link is for members."""
     invited_by: str
     has_joined: bool
     needs_approval: bool = False
@@ -968,6 +969,7 @@ class InvitedRoom(Model):
     """A room to which a link leads, and how far you have come in it."""
 
     room_id: str
+    title: str
     question: str
     progress: Literal["invited", "waiting", "joined", "answered"]
 
@@ -1165,6 +1167,8 @@ class LoggedDisclosure(Model):
     room_id: str
     project: str
     at: datetime
+    title: str | None = None
+    """The room's, unless it was erased."""
     question: str | None
     """Null for a brief, or if the room or the asker was erased."""
     brief: bool = False
@@ -1322,6 +1326,7 @@ class OpenProposal(Model):
     proposal_id: str
     room_id: str
     project: str
+    title: str
     question: str
     phase: str
     closes_at: datetime | None
@@ -2199,6 +2204,7 @@ class RoomOut(Model):
 
     room_id: str
     proposal_id: str
+    title: str
     understanding: Understanding
 
 
@@ -2249,6 +2255,8 @@ class RoomState(Model):
 
     room_id: str
     project: str
+    title: str
+    """A short name for the room."""
     question: str
     status: Literal["draft", "open", "closed", "cancelled"]
     phase: str
@@ -2280,6 +2288,7 @@ class RoomSummary(Model):
 
     room_id: str
     project: str
+    title: str
     question: str
     asked_at: datetime
     status: Literal["draft", "open", "closed", "cancelled"]

@@ -10,7 +10,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
-from parley.identity import PersonId
+from parley.identity import PersonId, sanitize_title
 from parley.issues import Issue
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
@@ -40,6 +40,7 @@ MAX_ASSIGNEES = 24
 """The most people among whom the solver shares out tasks."""
 MAX_NAMES = 12
 """The most people whom one sentence names."""
+MAX_TITLE_CHARS = 60
 
 Mode = Literal["deliberate", "poll"]
 
@@ -100,7 +101,7 @@ class RoomConfig(RoomTerms):
     Attributes:
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
-        title: A short name for the occasion, for calendars. Empty if the question gives none.
+        title: The opener's, or else the parser's, if any. Readers get `short_title`.
         concurrent_twins: How many twins are asked at once if they use an LLM.
         names: Display names by person ID, also of those who have left the room.
         open_to_members: It was opened for all members of its project, so later members may take a seat.
@@ -134,6 +135,11 @@ class RoomConfig(RoomTerms):
     redacted_from: str | None = None
     removed: tuple[PersonId, ...] = ()
     discarded: tuple[PersonId, ...] = ()
+
+    @property
+    def short_title(self) -> str:
+        """What the room is called wherever it is named: its `title`, or else the start of its question."""
+        return shorten_title(self.title or self.proposal.question)
 
     @property
     def is_secret(self) -> bool:
@@ -226,6 +232,17 @@ class RoomConfig(RoomTerms):
         """Return a random generator seeded by the hash and `purpose`, so that anybody can repeat its draws."""
         config = self.replace(rule="star") if self.paired_draws else self
         return Random(f"{config.hash}/{purpose}")
+
+
+def shorten_title(text: str) -> str:
+    """Return a text as one printable line of at most `MAX_TITLE_CHARS`, cut after a word unless that loses half."""
+    line = sanitize_title(text, "A decision")
+    if len(line) <= MAX_TITLE_CHARS:
+        return line
+    end = line.rfind(" ", MAX_TITLE_CHARS // 2, MAX_TITLE_CHARS)
+    if end < 0:
+        end = MAX_TITLE_CHARS - 1
+    return line[:end].rstrip(" ,;:.") + "…"
 
 
 def _sha256(value: object) -> str:

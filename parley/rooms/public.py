@@ -165,6 +165,7 @@ class DecisionRecord(Public):
         written_by: Who wrote the sections. Code always writes `notes`, and adds the count's faults to `open_points`.
     """
 
+    title: str
     question: str
     status: RoomStatus
     byline: str

@@ -106,7 +106,7 @@ async def ask_about_conflict(conflict: RoomConflict, person: str, services: Serv
         text=conflict.describe(),
         answers=answers,
         room=proposal.room,
-        title=proposal.question,
+        title=conflict.title,
         evidence=tuple({cause.evidence.id: cause.evidence for cause in conflict.causes}.values()),
     )
 

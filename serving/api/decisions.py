@@ -76,7 +76,7 @@ async def explain_decisions(
     explained = []
     for decision in decisions:
         if decision.room_id is None:
-            explained.append(ExplainedDecision(**dict(decision)))
+            explained.append(ExplainedDecision(**dict(decision), title=decision.question))
         elif room := await services.rooms.find(decision.room_id, with_past=True):
             room.reader = await identify_reader(room.config, access)
             quotes = [statement.describe() for statement in related.get(decision.id, ())]
@@ -90,6 +90,7 @@ def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     lines = {section.name: section.lines for section in record.sections}
     return ExplainedDecision(
         **dict(decision),
+        title=record.title,
         headline=record.headline if record.written_by == "mediator" else "",
         wording=wording,
         reasons=lines.get("reasons", ()) + lines.get("positions", ()),

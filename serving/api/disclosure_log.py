@@ -52,6 +52,7 @@ class LoggedDisclosure(Schema):
     room_id: RoomId
     project: ProjectId
     at: datetime
+    title: str | None = Field(default=None, description="The room's, unless it was erased.")
     question: str | None = Field(description="Null for a brief, or if the room or the asker was erased.")
     brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
     asked_by: str | None = Field(description="Who asked, or opened the room. Null if erased, or not signed in.")
@@ -111,6 +112,7 @@ async def _load_item(
         item.words = DisclosedWords(said=_list_distinct([*answers, *wordings]))
         item.asked_by = _name_program(latest.program) if latest.program else ", ".join(names) or None
     elif config := await read_config(services.adapters.journal, room_address(latest.room)):
+        item.title = config.short_title
         item.question = config.proposal.question
         item.words = collect_words(await read_speech(services.adapters.journal, config), person)
         item.asked_by = await _name_opener(config, services)

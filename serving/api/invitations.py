@@ -93,6 +93,7 @@ class InvitedRoom(Schema):
     """A room to which a link leads, and how far you have come in it."""
 
     room_id: RoomId
+    title: str
     question: str
     progress: Literal["invited", "waiting", "joined", "answered"]
 
@@ -101,7 +102,7 @@ class InvitationOut(Schema):
     """All that the holder of a link sees before joining."""
 
     project: ProjectId
-    title: str | None = Field(None, description="The project's. A link to a room does not show it.")
+    title: str | None = Field(None, description="That of the `room`, or of the project if the link is for members.")
     invited_by: str
     has_joined: bool
     needs_approval: bool = Field(False, description="The organiser would have to approve your seat.")
@@ -217,6 +218,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     config = view.config
 
     invitation.room = config.proposal.room
+    invitation.title = config.short_title
     invitation.question = config.proposal.question
     invitation.timezone = config.proposal.timezone
     invitation.status = view.status
@@ -241,7 +243,9 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:
     """Describe a room in the list that a link shows to a person, or to a newcomer if that is None."""
     proposal = view.config.proposal
-    room = InvitedRoom(room_id=proposal.room, question=proposal.question, progress="invited")
+    room = InvitedRoom(
+        room_id=proposal.room, title=view.config.short_title, question=proposal.question, progress="invited"
+    )
     if person and person in proposal.participants:
         room.progress = "answered" if view.own.has_answered else "joined"
     elif person and await services.seats.find_request(proposal.room, person):

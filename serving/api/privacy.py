@@ -14,14 +14,14 @@ from negotiation.audit import is_journal_id
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.attributes import LimitStatus
-from parley.identity import ProjectId, RoomId, new_transaction, sanitize_title
+from parley.identity import ProjectId, RoomId, new_transaction
 from parley.options import Option
 from parley.profile.entries import Profile
 from parley.profile.estimates import Basis
 from parley.records import Evidence
 from parley.rooms.ballots import Rating
 from parley.rooms.debate import DisclosureChange, SpeakingMode
-from parley.rooms.question import RoomQuestion, format_option
+from parley.rooms.question import format_option
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
@@ -198,7 +198,7 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
         view = await services.rooms.find(proposal.room, Reader(uid))
         limit = view.own.find_overruled_limit(winner) if view else None
         if limit is not None:
-            notices.append(await _report_overruled(uid, limit, proposal, winner, services))
+            notices.append(await _report_overruled(uid, limit, room, winner, services))
 
     for entry in await services.twin(uid).call(Twin.check_unused, proposal, winner):
         text = (
@@ -212,13 +212,14 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     return notices
 
 
-async def _report_overruled(uid: str, entry: str, proposal: RoomQuestion, winner: Option, services: Services) -> Notice:
+async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Option, services: Services) -> Notice:
     """Build the notice that a room chose an option which the person had vetoed, for the limit with the ID `entry`."""
+    proposal = room.closings[-1].proposal
     descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
 
     text = (
-        f"On “{sanitize_title(proposal.question, 'a question')}”, "
+        f"On “{room.title}”, "
         f"the room chose “{format_option(winner, proposal.issues)}”, which is not possible for you{cause}. "
         "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the room."
     )

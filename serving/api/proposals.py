@@ -27,6 +27,7 @@ class OpenProposal(Schema):
     proposal_id: str
     room_id: RoomId
     project: ProjectId
+    title: str
     question: str
     phase: str
     closes_at: datetime | None
@@ -115,6 +116,7 @@ def _present_proposal(room: ListedRoom) -> OpenProposal:
         proposal_id=room.asked.id,
         room_id=room.asked.room,
         project=room.asked.project,
+        title=room.title,
         question=room.asked.question,
         phase=room.summary.phase,
         closes_at=room.summary.closes_at,

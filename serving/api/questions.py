@@ -150,7 +150,7 @@ async def _ask_in_rooms(
 
 def _place(question: Question, room: ListedRoom) -> Question:
     """Return a question marked with the ID and the title of the room that asks it."""
-    return question.place_in(room.asked.room, room.asked.question)
+    return question.place_in(room.asked.room, room.title)
 
 
 async def _add_quotes(question: Question, room: ListedRoom, services: Services) -> Question:

@@ -139,7 +139,8 @@ async def _configure_proposal(
     """
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, services)
     if parsed.intent != "feedback":
-        title = parsed.title or (previous.issues[0].name if previous else "The proposal")
+        request = request.replace(title=request.title or parsed.title)
+        title = request.title or (previous.issues[0].name if previous else "The proposal")
         plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
         return await configure_plan(environment.room, request, plan, previous, services)
     if previous is None:

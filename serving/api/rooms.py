@@ -27,13 +27,13 @@ from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.attributes import RoomRules, Topic
 from parley.errors import RequestError
-from parley.identity import PersonId, ProjectId, RoomId, derive_id, new_transaction, room_address
+from parley.identity import PersonId, ProjectId, RoomId, Title, derive_id, new_transaction, room_address
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.options import Goal
-from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig, RoomStatus, RoomTerms
+from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
@@ -91,6 +91,11 @@ class _QuestionFields(RoomTerms):
         }
     )
     question: FreeText = Field(min_length=3, max_length=2_000)
+    title: Title | None = Field(
+        None,
+        max_length=MAX_TITLE_CHARS,
+        description="For lists, mail and calendars. By default the LLM writes it, or it is the start of the question.",
+    )
     participants: list[PersonId] = Field(
         default_factory=list, min_length=1, max_length=MAX_PARTICIPANTS, description="Defaults to all members."
     )
@@ -183,6 +188,7 @@ class RoomOut(Schema):
 
     room_id: RoomId
     proposal_id: str
+    title: str
     understanding: Understanding
 
 
@@ -199,6 +205,7 @@ class RoomSummary(Schema):
 
     room_id: RoomId
     project: ProjectId
+    title: str
     question: str
     asked_at: datetime
     status: RoomStatus
@@ -221,8 +228,12 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
     """
     configure = partial(_configure_new, body, services, access)
     config = await create_room(body, configure, services, access, idempotency_key, body.follows)
-    understanding = describe_understanding(config)
-    return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
+    return RoomOut(
+        room_id=config.proposal.room,
+        proposal_id=config.proposal.id,
+        title=config.short_title,
+        understanding=describe_understanding(config),
+    )
 
 
 @route("POST /rooms/preview", errors=[400, 404])
@@ -235,7 +246,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
     else:
         config = await _configure(body, services, access, "preview", parser)
     return PreviewOut(
-        title=config.title,
+        title=config.short_title,
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
@@ -604,6 +615,7 @@ def _present_room(room: ListedRoom, access: Access, *, has_unread: bool) -> Room
     return RoomSummary(
         room_id=room.asked.room,
         project=room.asked.project,
+        title=room.title,
         question=room.asked.question,
         asked_at=room.asked.asked_at,
         status=room.summary.status,

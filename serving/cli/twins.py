@@ -116,6 +116,7 @@ def decide(
         list[str] | None, Option("--with", metavar="PERSON", help="A participant. Repeatable. Default: all members.")
     ] = None,
     option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
+    title: Annotated[str | None, Option(help="For lists, mail and calendars. Default: from the question.")] = None,
     project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
     rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
     wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody has answered.")] = False,
@@ -144,6 +145,7 @@ def decide(
             client.open_room,
             project=project_id,
             question=question,
+            title=title,
             participants=participants,
             issues=issues,
             goal="give_up" if drop else None,

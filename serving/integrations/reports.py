@@ -48,14 +48,15 @@ def report_submitted_plan(plan: PlanReview) -> Json:
 
 
 def report_opened_room(room: RoomOut) -> Json:
-    """Report a new room's ID, and how its question was understood."""
-    return {"room_id": room.room_id, "understood": room.understanding.text}
+    """Report a new room's ID and title, and how its question was understood."""
+    return {"room_id": room.room_id, "title": room.title, "understood": room.understanding.text}
 
 
 def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
     """Report a room's result, record and latest messages. Its `status` is `counting` until all input is counted."""
     report = {
         "room_id": state.room_id,
+        "title": state.title,
         "question": state.question,
         "status": "counting" if state.progress.text else state.status,
         "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),

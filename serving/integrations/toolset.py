@@ -162,7 +162,7 @@ TOOLS = {
         "Have the twins debate and decide a question, or share out tasks. Read the result with get_room. If it was "
         "not `understood` as you meant it, cancel the room and ask again with `issues`.",
         [
-            *("project", "question", "issues.name", "issues.kind", "issues.options.label", "issues.seats"),
+            *("project", "question", "title", "issues.name", "issues.kind", "issues.options.label", "issues.seats"),
             *("issues.hours", "issues.after", "issues.due", "period.start", "period.end"),
             *("goal", "participants", "wait_for_people", "closes_at", "secret", "idempotency_key"),
         ],

@@ -50,7 +50,7 @@ class RoomCalendar:
     def __init__(self, room: ListedRoom) -> None:
         self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
         for closing in room.closings:
-            decided = list(_build_events(closing, room.asked.title))
+            decided = list(_build_events(closing, room.title))
             self._changes.append((closing.at, decided))
             for departure in closing.departures if decided else ():
                 decided = [(event, people - {departure.person}) for event, people in decided]
@@ -116,7 +116,7 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
         if first is not None:
             event = FeedEvent(
                 derive_event_uid(proposal.room, issue, positions[issue]),
-                sanitize_title(issue if several else title or proposal.question, "Decision"),
+                sanitize_title(issue, title) if several else title,
                 sanitize_title(format_option(winner, proposal.issues), ""),
                 *first,
                 status="TENTATIVE" if closing.is_tentative else "CONFIRMED",

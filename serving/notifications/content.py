@@ -102,9 +102,7 @@ async def describe_notification(
         text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
-    return NotificationContent(
-        heading=heading, title=sanitize_title(room.asked.question, "A decision"), text=text, link=link
-    )
+    return NotificationContent(heading=heading, title=room.title, text=text, link=link)
 
 
 def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | None:
@@ -117,7 +115,7 @@ def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | No
     sentences = [record.headline, *view.describe_for_reader(record, timezone)]
     return NotificationContent(
         heading="Changed since you answered" if view.own.is_asked_again else "Proposed",
-        title=sanitize_title(record.question, "A decision"),
+        title=record.title,
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",
         proposal=NotifiedProposal(option=leader.id, details=_list_details(record)),

@@ -56,9 +56,9 @@ function renderItem(item, project) {
 }
 
 /** @param {Api.LoggedDisclosure} item */
-function renderTitle({ room_id, question, brief }) {
+function renderTitle({ room_id, title, question, brief }) {
   if (brief) return h("b", question ?? "A brief");
-  return question ? h("a", { href: path`#/rooms/${room_id}` }, question) : h("b", "A deleted room");
+  return title ? h("a", { href: path`#/rooms/${room_id}` }, title) : h("b", "A deleted room");
 }
 
 /** @param {string} title @param {string[]} lines */

@@ -17,9 +17,9 @@ const VISIBLE_PROJECTS = 3;
 export async function createSharing(me, reload) {
   const memberships = await get("/people/{uid}/projects", { uid: me.uid });
   const guestRooms = await listGuestRooms(me, memberships);
-  const seats = guestRooms.map(({ project, question, room_id }) => ({
+  const seats = guestRooms.map(({ project, title, room_id }) => ({
     id: project,
-    title: `“${question}”`,
+    title: `“${title}”`,
     room: room_id,
   }));
   const nothing = h("small", "Nothing yet. Your entries still count in your twin’s sealed ballots.");

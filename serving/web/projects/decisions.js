@@ -62,7 +62,7 @@ function renderDecision(decision) {
   const { room_id, items, overturned, invalid_at } = decision;
   return h(
     "li",
-    h("p", decision.question),
+    h("p", decision.title),
     h("p", h("strong", decision.headline || decision.result)),
     decision.wording && renderMarkdown(decision.wording),
     items.length > 0 &&

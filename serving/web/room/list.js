@@ -8,7 +8,7 @@ import { describeTurnout, statusTag } from "./status.js";
 
 /** @param {Api.RoomSummary} room */
 export function renderRoomRow(room) {
-  const { room_id, question, asked_at, status, turnout, decision } = room;
+  const { room_id, title, asked_at, status, turnout, decision } = room;
   const isOpen = status === "open";
   const facts = joinParts(`Asked ${formatDate(asked_at)}`, isOpen && turnout && describeTurnout(turnout));
   return h(
@@ -16,7 +16,7 @@ export function renderRoomRow(room) {
     h(
       "a.spread",
       { href: path`#/rooms/${room_id}` },
-      h("div", h("h3", question), h("p", decision), h("small", facts)),
+      h("div", h("h3", title), h("p", decision), h("small", facts)),
       room.has_unread && tag("New comments", "chosen"),
       statusTag(room),
     ),

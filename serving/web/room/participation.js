@@ -55,7 +55,7 @@ export function createParticipation(showsLink) {
     redraw(
       link,
       [mayInvite, warning],
-      () => mayInvite && renderInvitationLink(me, project, state.question, room_id, warning),
+      () => mayInvite && renderInvitationLink(me, project, state.title, room_id, warning),
     );
     redraw(seats, [participants, state.voted, state.optional, state.removed, status], () => renderPeople(state));
   };

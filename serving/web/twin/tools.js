@@ -31,7 +31,7 @@ export function renderTools(me, hasLlm, run) {
 async function explainResult(me, run) {
   const rooms = (await get("/rooms", { person: me.uid, limit: 20 })).filter(isActive);
   if (!rooms.length) return toast("You are not in a room yet.");
-  const choices = rooms.map(({ room_id, question }) => [room_id, question]);
+  const choices = rooms.map(({ room_id, title }) => [room_id, title]);
   openFormDialog(
     "Explain a result",
     (data) => run("What was decided, and how did you vote?", "explain_decision", { room: data.get("room") }),

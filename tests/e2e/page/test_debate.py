@@ -47,7 +47,7 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     expect(log.get_by_role("article", name="Ilse")).to_contain_text("sit outside")
     tab.unfold("Why?")
     markdown = tab.download("Download the record").read_text()
-    assert markdown.startswith("# Dinner: sushi or pizza?")
+    assert markdown.startswith("# Dinner\n\nDinner: sushi or pizza?")
     assert "sit outside" in markdown
     assert "loud" not in markdown
     tab.press("Withdraw", position)

@@ -32,10 +32,10 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     tab.expect_text("Your address is confirmed.")
 
     room = client.open_room("page-inbox", QUESTION, people, expected=2)["room_id"]
-    mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
+    mail.wait_for(ADDRESS, "Question for you: Dinner")
     tab.follow("Inbox")
-    expect(page.locator(".rating-card")).to_contain_text(QUESTION)
-    expect(tab.item(f"Question for you: {QUESTION}")).to_have_count(0)
+    expect(page.locator(".rating-card")).to_contain_text("Dinner")
+    expect(tab.item("Question for you: Dinner")).to_have_count(0)
     tab.check_layout("inbox-question")
     tab.press("Leave it to my twin")
     tab.expect_text("Answer submitted.")
@@ -55,7 +55,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     tab.press("Save")
     tab.expect_text("Saved.")
     tab.check_layout("inbox")
-    tab.item(f"Decided: {QUESTION}").click()
+    tab.item("Decided: Dinner").click()
     expect(page.locator(".unread")).to_have_text("0 unread")
 
     page.evaluate("sessionStorage.clear()")

@@ -41,6 +41,23 @@ def test_hash_depends_on_terms(changed: dict[str, object]) -> None:
     assert make_config(PEOPLE, {"issues": TWO, **changed}).hash != make_config(PEOPLE, {"issues": TWO}).hash
 
 
+@pytest.mark.parametrize(
+    ("asked", "title"),
+    [
+        ({"question": "Which film shall we watch?"}, "Which film shall we watch?"),
+        ({"question": "Dinner: sushi or pizza?"}, "Dinner"),
+        ({"question": "Dinner: sushi or pizza?", "title": "Mia's farewell"}, "Mia's farewell"),
+        (
+            {"question": "Which film shall we watch when the cousins come to stay, assuming that it rains?"},
+            "Which film shall we watch when the cousins come to stay…",
+        ),
+        ({"question": "映画" * 40, "issues": TWO}, "映画" * 29 + "映…"),
+    ],
+)
+def test_room_has_short_title(asked: dict[str, object], title: str) -> None:
+    assert make_config(PEOPLE, asked).short_title == title
+
+
 def test_hash_ignores_participant_order() -> None:
     assert make_config(PEOPLE, {"issues": TWO}).hash == make_config(PEOPLE[::-1], {"issues": TWO}).hash
 
