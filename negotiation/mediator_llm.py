@@ -45,7 +45,9 @@ class ChosenPart(Part):
     price: float | None = None
     currency: str | None = Field(default=None, description="ISO 4217")
     per: PriceUnit | None = None
-    categories: tuple[Category, ...] = ()
+    categories: tuple[Category, ...] = Field(
+        default=(), description="A meal: food, and its label names only what is served. A rule, even on food: other"
+    )
     contains: tuple[str, ...] = Field(default=(), description="Allergens, meats or demands that it has, in English")
 
 

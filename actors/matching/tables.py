@@ -98,18 +98,24 @@ def check_dish(
 
 
 def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
-    """Return whether an option's label names something to eat or drink: by its categories or by its issue."""
-    label = read_label(option.candidate.label)
-    if option.is_wording or option.kind == "task" or label.is_prose:
-        return False
-    if option.candidate.is_invented and label.is_doubtful:  # It may be a rule. A dish comes with its ingredients.
+    """Return whether an option's label is the name of something to eat or drink, however long it is.
+
+    Its categories say so. Without any, it is a dish if it is listed for a meal, or if the tables know it as one.
+    """
+    if option.is_wording or option.kind == "task":
         return False
 
-    categories = option.candidate.attributes.categories
-    if not categories:
-        return "food" in request.topics.get(option.issue, TOPICS)
-    is_on_menu = bool(MEALS & find_issue_categories(option.issue, request.question)) and label.is_understood
-    return is_on_menu or not MEALS.isdisjoint(categories)
+    candidate = option.candidate
+    label = read_label(candidate.label)
+    is_for_meal = not MEALS.isdisjoint(find_issue_categories(option.issue, request.question))
+    if categories := candidate.attributes.categories:
+        is_mistyped = is_for_meal and label.is_understood  # No category makes "Satay" a rule.
+        return is_mistyped or not MEALS.isdisjoint(categories)
+
+    if "food" not in request.topics.get(option.issue, TOPICS):
+        return False
+    is_on_menu = is_for_meal and not candidate.is_invented
+    return is_on_menu or label.names_dish or label.is_understood
 
 
 class _Checker:
@@ -211,8 +217,7 @@ class _Checker:
         """
         if topic in self._topics or (self._is_task and topic == "place"):
             return status
-        has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
-        is_literal = is_allergen or has_dish or not self.label.unrecognised
+        is_literal = is_allergen or self.label.names_dish or not self.label.unrecognised
         return "violated" if status == "violated" and is_literal else "met"
 
     def _may_be_idiom(self) -> bool:

@@ -147,7 +147,7 @@ def _read_question(question: str) -> frozenset[Topic]:
     heading = read_heading(question)
     asked, _, _ = heading.partition(" for ")
     topics = _select_topics(find_categories(heading)) | _read_name(asked)
-    if _names_dish(heading):
+    if read_label(heading).names_dish:
         topics.add("food")
     return frozenset(topics)
 
@@ -229,13 +229,7 @@ def _is_dish(option: Candidate) -> bool:
     """Return whether an option is something to eat, by its categories or its words."""
     text = ", ".join((option.description, *option.attributes.contains))
     is_stated = _select_topics(option.attributes.categories) == {"food"}
-    return is_stated or _names_dish(text) or _read_name(text) == {"food"}
-
-
-@lru_cache(maxsize=4096)
-def _names_dish(text: str) -> bool:
-    """Return whether a text mentions a dish from the food tables."""
-    return any(load_tables().sections[term] == "dish" for term in read_label(text).terms)
+    return is_stated or read_label(text).names_dish or _read_name(text) == {"food"}
 
 
 def _select_topics(categories: Iterable[str]) -> set[Topic]:

@@ -91,14 +91,14 @@ class ParsedLabel(NamedTuple):
         return len(self.unrecognised) > MAX_UNRECOGNISED_WORDS
 
     @property
-    def is_doubtful(self) -> bool:
-        """Whether its words may hedge or reverse something that it names, as in "peanuts are banned"."""
-        return any(part.phrase.doubtful for part in self.parts)
+    def names_dish(self) -> bool:
+        """Whether it mentions a dish from the tables, and not only an ingredient."""
+        return any(load_tables().sections[term] == "dish" for term in self.terms)
 
     @property
     def is_understood(self) -> bool:
         """Whether the tables know all of its words, and none is in doubt."""
-        return not (self.unrecognised or self.is_doubtful)
+        return not (self.unrecognised or any(part.phrase.doubtful for part in self.parts))
 
 
 @lru_cache(maxsize=4096)
