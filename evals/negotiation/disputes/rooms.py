@@ -12,7 +12,7 @@ from evals.local_endpoint import EndpointResponse, find_schema_name
 from evals.my_model.proxy import ReplayingProxy
 from evals.negotiation.disputes.cases import Dispute
 from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
-from evals.temporary_server import temporary_server
+from evals.temporary_server import TemporaryServer, temporary_server
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.attributes import LimitStatus
@@ -27,6 +27,7 @@ from parley.settings import Settings
 from scenarios.demo.consent import release_all
 
 _CHARACTERS_PER_TOKEN = 4
+_VALUES_DELAY_S = 3
 
 
 class TimedCall(NamedTuple):
@@ -96,6 +97,7 @@ class DecidedDispute(NamedTuple):
 def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> DecidedDispute:
     """Import the files and hold the room, on a new server with the dispute's date. Everybody chooses `mode`."""
     settings = PATIENT_SERVER | {"NOW": dispute.now.isoformat(), "RAY__ADDRESS": "none"}
+    settings["INGESTION__VALUES_DELAY_S"] = str(_VALUES_DELAY_S)
     with temporary_server(settings, endpoint=proxy.environment, wait_s=PATIENCE_S) as server:
         api = server.api
         members = [server.create_person(person) for person in dispute.people]
@@ -106,7 +108,7 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
             server.wait_for_upload(upload)
             release_all(api, person, "dispute")
             api.change_disclosure(person, "dispute", mode=mode)
-        server.wait_for_jobs(PATIENCE_S)
+        _wait_for_summaries(server)
 
         opened_at = time.monotonic()
         room = api.open_room(
@@ -119,6 +121,13 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
         calls = [call for call in proxy.calls if call.start >= opened_at]
         verdicts = list_verdicts(asyncio.run(_read_room(server.conninfo, room)))
         return DecidedDispute(state, api.get_record_markdown(room), own, calls, verdicts)
+
+
+def _wait_for_summaries(server: TemporaryServer) -> None:
+    """Wait for the last step of the imports, the summaries of values, whose jobs are only due after a delay."""
+    server.wait_for_jobs(PATIENCE_S)
+    time.sleep(_VALUES_DELAY_S)
+    server.wait_for_jobs(PATIENCE_S)
 
 
 async def _read_room(conninfo: str, room: str) -> list[StoredEvent]:
