@@ -96,8 +96,9 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
 
     if request.check:
         data |= {"lines": number_items(request.check.lines), "has_said_nothing": request.check.is_silent}
-    # Without the size, a cached answer still holds when somebody joins.
-    if not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.limits):
+    # Without the size, a cached answer still holds when somebody joins. It tells whether a line names all the others.
+    has_other_limits = not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.limits)
+    if has_other_limits or data.get("lines"):
         data["group_size"] = request.group_size
     return {name: value for name, value in data.items() if value}
 
@@ -200,9 +201,11 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
             continue
 
         no_longer_true = sorted(quote for quote in outdated if quote in evidence.quote)
+        words = (passage.with_quotations or evidence.quote)[:MAX_TEXT_CHARS]
+        is_question_quoted = passage.question in passage.with_quotations
         fields = {
-            "in_reply_to": passage.question[-MAX_TEXT_CHARS:],
-            "passage": (passage.with_quotations or evidence.quote)[:MAX_TEXT_CHARS],
+            "in_reply_to": "" if is_question_quoted else passage.question[-MAX_TEXT_CHARS:],
+            "passage": words,
             "note": QUOTING_PASSAGE_NOTE if passage.with_quotations else "",
             "caution": MIXED_PASSAGE_NOTE if evidence.whose == "unknown" else "",
             "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),

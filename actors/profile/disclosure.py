@@ -127,6 +127,7 @@ class DisclosurePolicy:
             decisions={id: choice for id, choice in profile.decisions.items() if not choice.is_secret},
             corrected=profile.corrected,
             value_summary=profile.value_summary,
+            titles=profile.titles,
         )
         return self.select(usable)
 

@@ -121,8 +121,8 @@ class AccessClaim(Value):
 class OptionOutput(Value):
     """An option, task or plan."""
 
-    label: str = Field(description="its short name in the question's own words, without remarks")
-    facts: list[_Quote] = Field(default=[], description="all else that the question says about it")
+    label: str = Field(description="its short name in the input's own words, without remarks")
+    facts: list[_Quote] = Field(default=[], description="all else that is said about it, but no general background")
     categories: list[Category] = Field(
         default=[], description='a restaurant: food, place. A bare date: only "time". A rule, even on food: other'
     )

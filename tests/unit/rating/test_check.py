@@ -124,6 +124,11 @@ async def test_lines_are_checked_even_if_there_is_nothing_to_rate() -> None:
     assert prompt["has_said_nothing"]
 
 
+async def test_a_check_can_tell_whether_a_line_names_all_the_others() -> None:
+    await cast(model := ScriptedModel(obey), DINNER, lines=LINES)
+    assert model.prompts[-1]["group_size"] == len(DINNER.participants)
+
+
 @pytest.mark.parametrize("answer", [{"struck": [3]}, {"judgements": []}])
 async def test_an_answer_that_is_not_about_the_lines_passes_nothing(answer: object) -> None:
     assert (await cast(ScriptedModel(lambda _: answer), make_proposal(), lines=LINES)).llm_failure
