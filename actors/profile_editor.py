@@ -21,6 +21,7 @@ from actors.profile.link_review import ask_about_links, read_answer
 from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
 from actors.rating.ballot import select_listed
+from actors.rating.conflicts import may_conflict_on_occasion
 from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.errors import RequestError
@@ -277,14 +278,17 @@ class ProfileEditor:
             events = plan_release(self._fold, change, transaction, self._dependencies.clock.now())
             await self._memory.commit(events, transaction)
 
-    async def load_policy(self, project: str, proposal: RoomQuestion | None = None) -> DisclosurePolicy:
+    async def load_policy(
+        self, project: str, proposal: RoomQuestion | None = None, *, for_conflicts: bool = False
+    ) -> DisclosurePolicy:
         """Return what the twin may use and say in a project or, given a room's question, in that room.
 
-        For a question, the LLM may be asked which of the person's occasions it is about.
+        For a question, the LLM may be asked which of the person's occasions it is about. If the policy is only
+        `for_conflicts`, mere wishes are no reason to ask.
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         occasions = None
-        if proposal:
+        if proposal and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
             shown = proposal.replace(context=(), description="") if is_guest else proposal
             occasions = await judge_occasions(self._fold.profile, select_listed(shown), self._dependencies.model)
         return self._build_policy(project, proposal, occasions, is_guest=is_guest)

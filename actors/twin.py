@@ -328,7 +328,7 @@ class Twin:
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
-        async with self._enter_room(query.proposal) as policy:
+        async with self._enter_room(query.proposal, for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
             return await self._conflicts.find_causes(policy.profile, query)
 
@@ -356,15 +356,17 @@ class Twin:
         return explained.explanations
 
     @asynccontextmanager
-    async def _enter_room(self, proposal: RoomQuestion) -> AsyncGenerator[DisclosurePolicy]:
-        """Catch up with the journal, and yield what the twin may use and say in a room.
+    async def _enter_room(
+        self, proposal: RoomQuestion, *, for_conflicts: bool = False
+    ) -> AsyncGenerator[DisclosurePolicy]:
+        """Catch up with the journal, and yield what the twin may use and say in a room: see `load_policy`.
 
         Any ServerError but the LLM's becomes a VoteError, also if it is raised inside the block.
         """
         try:
             await self.memory.refresh()
             with bind_scope(room=proposal.room):
-                yield await self.editor.load_policy(proposal.project, proposal)
+                yield await self.editor.load_policy(proposal.project, proposal, for_conflicts=for_conflicts)
         except (LlmError, VoteError):
             raise
         except ServerError as error:

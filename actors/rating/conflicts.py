@@ -50,6 +50,13 @@ def drop_plain_views(profile: Profile) -> Profile:
     return profile.replace(entries=entries)
 
 
+def may_conflict_on_occasion(profile: Profile) -> bool:
+    """Return whether anything that can cause a conflict, or an exception to it, holds only for a kind of occasion."""
+    causes = [entry for entry in profile.current if may_cause_conflict(entry.value)]
+    exceptions = ExceptionIndex(entry for entry in profile.current if entry.scope.occasion)
+    return any(cause.scope.occasion or exceptions.find(cause) for cause in causes)
+
+
 def digest_limits(profile: Profile) -> str:
     """Hash the IDs of everything in a profile that can cause or settle a conflict."""
     entries = [(entry.id, entry.status) for entry in profile.current if may_cause_conflict(entry.value)]

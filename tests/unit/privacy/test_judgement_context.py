@@ -9,14 +9,20 @@ from actors.matching.job import build_matcher
 from actors.profile.forms import Form
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
-from scenarios.simulation.room import configure_simulation
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.rooms.recommendations import ConflictQuery
+from parley.schedule import Recurrence
+from scenarios.simulation.room import build_profile_event, configure_simulation
 from tests.fakes.judgements import judge_all
+from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
 
 REMARK = "Big launches went badly at my last two jobs."
 QUESTION = "Which release plan: weekly or yearly?"
 NOTE = "We build a tool for librarians."
+LIKES_SUNDAYS = Availability(state="preferred", recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
 
 
 @pytest.fixture
@@ -90,6 +96,27 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
     await (await world.twin("ana")).editor.load_policy(PROJECT, config.proposal.replace(description=NOTE))
     (prompt,) = model.prompts
     assert (NOTE in str(prompt)) == is_member
+
+
+@pytest.mark.parametrize(("value", "calls"), [(PriceLimit(amount=20), 1), (LIKES_SUNDAYS, 0)])
+async def test_a_search_for_conflicts_asks_about_no_occasion_of_a_mere_wish(
+    world: TwinWorld, value: ProfileValue, calls: int
+) -> None:
+    entry = make_entry(value, scope=Scope(occasion="parties"))
+    await world.journal.append([build_profile_event("ana", "parties", entry)], "t")
+    model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
+    world.dependencies = replace(world.dependencies, model=model)
+
+    config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
+    query = ConflictQuery(proposal=config.proposal, choices=(), against="vote", since=world.clock.now())
+    await (await world.twin("ana")).find_conflicts(query)
+    assert len(model.prompts) == calls
+
+
+async def test_it_sees_the_title_of_an_entrys_project(world: TwinWorld) -> None:
+    entry = make_entry(PriceLimit(amount=20), scope=Scope(project=PROJECT))
+    await world.journal.append([build_profile_event("ana", "budget", entry)], "t")
+    assert "(in Trip)" in await read_prompt(world)
 
 
 async def test_it_sees_the_wording_that_the_person_typed_into_a_form(world: TwinWorld) -> None:
