@@ -21,9 +21,11 @@ from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.lines import estimate_tokens
+from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.debate import Message
 from scenarios.simulation.room import build_profile_event
+from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
@@ -104,6 +106,24 @@ async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, sea
     assert "ferries" in ana.last_prompt
     assert "violin" not in ana.last_prompt
     assert len(ana.model.prompts) == calls
+
+
+@pytest.mark.slow
+async def test_a_ballot_and_a_check_find_what_matters_among_a_thousand_entries() -> None:
+    things = ["stamps", "teapots", "novels", "carpets", "clocks", "hats", "lamps", "coins", "posters", "chairs"]
+    unrelated = [say(f"{thing} from {year}") for thing in things for year in range(1900, 2000)]
+    limits = [PEANUT, Diet(name="vegan"), TextLimit(text="No ladders"), PriceLimit(amount=500)]
+    ana = Ana(lambda data: judge_all(data) | {"struck": []})
+    await ana.state(*map(make_entry, limits), FERRIES, VIOLIN, *unrelated)
+
+    twin = await ana.world.twin("ana")
+    await twin.cast_ballot(OUTING, ["Ana would enjoy a string quartet."])
+    ballot, check = ana.model.prompts
+    assert "violin" in str(check)
+    for prompt in (ballot, check):
+        assert "ferries" in str(prompt)
+        assert sum("constraint" in source for source in prompt["evidence"].values()) == len(limits)
+        assert len(str(prompt)) < 35_000
 
 
 async def test_the_project_tells_what_a_vague_question_is_about(ana: Ana) -> None:
