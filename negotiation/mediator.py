@@ -12,6 +12,7 @@ from negotiation.turns import draw_heard
 from parley.options import MEDIATED, Option
 from parley.rooms.debate import DraftRecord, Message, Section
 from parley.rooms.question import RoomQuestion
+from parley.text.labels import read_label
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
@@ -175,7 +176,7 @@ def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> s
     """Return the label of a ruled-out candidate that the decision of a mediator's proposal mentions, or None.
 
     Only one with details such as a time, price or ingredients counts: by name alone, it would escape the vetoes on
-    them.
+    them. So does a dish, unless a chosen label has its name, as "Gluten-free pizza" does: the twins have checked that.
     """
     assert draft.option is not None
     asked = history.merge_candidates(history.current)
@@ -192,7 +193,9 @@ def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> s
             continue
         known = listed.attributes
         has_values = listed.is_dated or known.prices or known.contains or known.access or known.diets or listed.facts
-        if has_values and normalise_text(listed.label) in said:
+        name = normalise_text(listed.label)
+        is_unchecked_dish = read_label(listed.label).names_dish and name not in normalise_text(draft.option.label)
+        if (has_values or is_unchecked_dish) and name in said:
             return listed.label
     return None
 

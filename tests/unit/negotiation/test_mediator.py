@@ -229,3 +229,11 @@ async def test_nobody_is_asked_to_lift_a_veto_in_vain(why: str) -> None:
         room.ben.rates_proposal = 1
     assert not any(question.is_binding for question in (await room.run()).questions)
     assert "lido" not in (await room.everything()).lower()
+
+
+@pytest.mark.parametrize(("label", "winner"), [("Gluten-free pizza", "Gluten-free pizza"), ("Supper", "lake")])
+async def test_a_decision_names_a_ruled_out_dish_only_under_a_label_that_was_checked(label: str, winner: str) -> None:
+    text = {"proposal": [{"label": label}], "decision": ["We order the pizza."]}
+    room = Outing(text, issues=[issue("place", "lake", "pizza")])
+    room.cara.rules_out = frozenset({"pizza"})
+    assert (await room.run()).winner.label == winner
