@@ -43,6 +43,7 @@ def everyday(team: Team) -> None:
     team.visit("get_room", id=room)
     team.visit("list_decisions")
     team.visit("list_notifications")
+    team.visit("get_news")
     team.visit("get_profile")
     team.visit("post_message", person=ANA, text=team.prose.make_sentence())
     team.visit("list_messages")

@@ -26,6 +26,9 @@ SELECT stream FROM (
 ) found
 ORDER BY opened_at, stream;
 
+-- name: open_rooms_of_person
+SELECT stream FROM seats_of(%(person)s) WHERE is_open AND is_current ORDER BY opened_at DESC, stream LIMIT %(limit)s;
+
 -- name: rooms_of_person
 SELECT stream FROM seats_of(%(person)s) WHERE is_current ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 

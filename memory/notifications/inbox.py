@@ -45,6 +45,19 @@ class Notification(Value):
     attempts: int
 
 
+class UnreadInProject(Value):
+    """What a person has not read in a project.
+
+    Attributes:
+        streams: The addresses of the rooms that have an unread one among the person's latest 100 notifications.
+        first_message: The stream version of the conversation's first unread message, if there is one.
+    """
+
+    project: str
+    streams: tuple[str, ...]
+    first_message: int | None
+
+
 class InboxStore(PostgresStore):
     """Reads the notifications that still apply. All methods raise `SyncError` if Postgres fails."""
 
@@ -61,6 +74,17 @@ class InboxStore(PostgresStore):
     async def select_unread_rooms(self, person: str, streams: list[str]) -> set[str]:
         """Return those of these room addresses at which a person has unread comments."""
         rows = await self._postgres.fetch_all("rooms_with_unread_messages", person=person, streams=streams)
+        return {stream for (stream,) in rows}
+
+    async def list_unread(self, person: str, projects: list[str]) -> list[UnreadInProject]:
+        """List what a person has not read, for each of these projects."""
+        return await self._postgres.fetch_records(
+            UnreadInProject, "unread_by_project", person=person, projects=projects
+        )
+
+    async def select_asking_rooms(self, person: str, streams: list[str]) -> set[str]:
+        """Return those of these room addresses that have a question, a conflict or a seat request for a person."""
+        rows = await self._postgres.fetch_all("rooms_with_question", person=person, streams=streams)
         return {stream for (stream,) in rows}
 
     async def mark_read(

@@ -72,6 +72,18 @@ WHERE id = ANY(ARRAY(
   AND (%(project)s::text IS NULL OR project = %(project)s AND stream IS NULL)
   AND (%(kind)s::text IS NULL OR kind = %(kind)s);
 
+-- name: unread_by_project
+WITH latest AS MATERIALIZED (SELECT project, stream, read FROM notifications_of(%(person)s) ORDER BY id DESC LIMIT 100)
+SELECT wanted AS project,
+       ARRAY(SELECT DISTINCT stream FROM latest WHERE project = wanted AND stream IS NOT NULL AND NOT read ORDER BY 1) AS streams,
+       (SELECT CASE WHEN NOT read THEN version END FROM notification
+        WHERE person = %(person)s AND project = wanted AND stream IS NULL AND topic = 'message') AS first_message
+FROM unnest(%(projects)s::text[]) AS wanted;
+
+-- name: rooms_with_question
+SELECT address FROM unnest(%(streams)s::text[]) AS address
+WHERE (SELECT bool_or(kind IN ('question', 'conflict', 'seat')) FROM notifications_of(%(person)s) WHERE stream = address);
+
 -- name: rooms_with_unread_messages
 SELECT address FROM unnest(%(streams)s::text[]) AS address
 WHERE (SELECT NOT read FROM notification WHERE stream = address AND person = %(person)s AND kind = 'message');

@@ -1752,6 +1752,16 @@ class ProjectMessage(Model):
     rooms: list[str]
 
 
+class ProjectNews(Model):
+    """What is new for you in one project."""
+
+    waiting: list[WaitingRoom]
+    unread_rooms: list[str]
+    """The rooms of which you have an unread notification."""
+    first_unread: int | None
+    """The `number` of your first unread message, if there is one."""
+
+
 class ProjectNote(Model):
     """An entry of a project's context, which all members can read."""
 
@@ -2763,6 +2773,17 @@ class VoteOut(Model):
     scores: dict[str, float]
     valid_from: datetime
     invalid_at: datetime | None
+
+
+class WaitingRoom(Model):
+    """A room that waits for you. No question is quoted, because it could name a limit."""
+
+    room_id: str
+    title: str
+    needs: Literal["vote", "answer"]
+    """Your vote or agreement, or your answer to a question."""
+    turnout: parley.rooms.outcomes.Turnout | None
+    closes_at: datetime | None
 
 
 class Webhook(Model):

@@ -236,6 +236,10 @@ class Operations:
     def get_ingestion_status(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.IngestionOut:
         """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
 
+    @operation("GET", "/people/{uid}/news")
+    def get_news(self, uid: str) -> dict[str, models.ProjectNews]:
+        """Get what waits for you and what you have not read, by the ID of each project of which you are a member."""
+
     @operation("GET", "/people/{uid}/notices")
     def list_notices(self, uid: str) -> list[models.Notice]:
         """List the decisions that went against your veto or an unused limit."""

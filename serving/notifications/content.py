@@ -21,7 +21,7 @@ from serving.room_index import ListedRoom
 
 _PROMOTED = (
     "The project's owner has made you a member. You see its notes and decisions, and its members can include your twin "
-    "in new questions. You can leave on the project's page."
+    "in new questions. You can leave in the project's settings."
 )
 _REMOVED_FROM_PROJECT = (
     "The owner has removed you from this project. Nothing of it stays booked for you, and its decisions may no longer "

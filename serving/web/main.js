@@ -89,8 +89,9 @@ async function renderView(signal) {
   const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   watchMode(me, name, signal);
-  const open = id ? { rooms: { room_id: id }, projects: { project: id } }[name] : undefined;
-  fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, open, signal)));
+  /** @type {Record<string, Api.MarkReadIn>} */
+  const seen = id ? { rooms: { room_id: id }, projects: { project: id, kind: "promoted" } } : {};
+  fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, seen[name], signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
   return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];
@@ -129,5 +130,9 @@ addEventListener("unhandledrejection", (event) => {
   toast(error.message, "bad");
   if (error.status === 401 && isSignedIn()) navigate();
 });
-addEventListener("hashchange", route);
+addEventListener("hashchange", ({ oldURL, newURL }) => {
+  // A view with tabs cancels this event if the new address is one of its own.
+  const staysInView = oldURL !== newURL && !dispatchEvent(new Event("leaving-view", { cancelable: true }));
+  if (!staysInView) route();
+});
 completeGoogleConsent().then(completeSignIn).finally(route);

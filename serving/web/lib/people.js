@@ -2,7 +2,7 @@
 
 import { fill, h } from "./dom.js";
 import { formatList, formatNumber } from "./format.js";
-import { actions, field, input, personBadge } from "./widgets.js";
+import { avatar, field, input } from "./widgets.js";
 
 const MAX_IN_FULL = 24;
 const PREVIEW_LENGTH = 6;
@@ -21,9 +21,14 @@ const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)
  */
 export const formatNames = (names) => formatList(isLong(names) ? [...preview(names), describeRest(names)] : names);
 
-/** @param {string[]} names */
-export const renderBadges = (names) =>
-  actions(preview(names).map(personBadge), isLong(names) && h("small", `and ${describeRest(names)}`));
+/** The first few people's initials, side by side. @param {string[]} names */
+export const renderFaces = (names) =>
+  h(
+    "span.faces",
+    { role: "img", "aria-label": formatNames(names), title: formatNames(names) },
+    names.slice(0, PREVIEW_LENGTH).map(avatar),
+    names.length > PREVIEW_LENGTH && h("small", describeRest(names)),
+  );
 
 /**
  * Add a search field to a long `list`, whose children stand for `names`, and show only the first matches.

@@ -3,6 +3,7 @@
 import { get, poll, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
+import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, tag } from "../lib/widgets.js";
 import { AGREEMENT_IS_PUBLIC, agree, renderForYou } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
@@ -16,14 +17,14 @@ const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 const REQUESTS = ["proposed", "invited", "rating"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
-const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
+export const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
 
 /**
  * The unread count, kept current until `signal` aborts. Notifications about the `open` room or project count as read.
  * @param {Session} me @param {Api.MarkReadIn | undefined} open @param {AbortSignal} signal
  */
 export function renderBadge(me, open, signal) {
-  const badge = h("span.tag.chosen.unread", { hidden: true });
+  const badge = createUnreadBadge();
   const count = async () => (await get("/people/{uid}/notifications", { uid: me.uid, limit: 0 })).unread;
   const refresh = async () => {
     let unread = await count();
@@ -32,16 +33,17 @@ export function renderBadge(me, open, signal) {
       if (left !== unread) dispatchEvent(new Event("news-read"));
       unread = left;
     }
-    fill(badge, unread > 99 ? "99+" : unread, h("span.visually-hidden", " unread")).hidden = !unread;
+    badge.show(unread);
   };
   refresh();
+  addEventListener("messages-read", refresh, { signal });
   // An open dialog covers the badge, and may have erased the account.
   poll(
     async () => document.querySelector("dialog[open]") ?? refresh(),
     () => POLL_SECONDS,
     signal,
   );
-  return badge;
+  return badge.element;
 }
 
 /** @param {string} line */

@@ -135,11 +135,10 @@ export function renderModes(me, places, reload) {
  */
 export function renderChoiceOffer(me, project) {
   const card = h(
-    ".card.notice.stack.choice-offer",
+    ".card.notice.spread.choice-offer",
     { hidden: true },
-    h("h2", QUESTION),
-    h("p", "We recommend “Speak for me”, so that your reasons are heard. You choose what it may speak from."),
-    actions(h("a.button", { href: path`#/sharing/${project}` }, "See the choices")),
+    h("div", h("b", QUESTION), h("small", "With “Speak for me”, your reasons are heard.")),
+    h("a.button", { href: path`#/sharing/${project}` }, "See the choices"),
   );
   get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project }).then(({ mode, has_chosen }) => {
     card.hidden = has_chosen || mode === RECOMMENDED;

@@ -2,7 +2,7 @@
 
 import { path, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { field, form, input, section, submitButton } from "../lib/widgets.js";
+import { field, form, input, submitButton } from "../lib/widgets.js";
 
 /** @param {string} id */
 export function renderBrief(id) {
@@ -30,10 +30,11 @@ export function renderBrief(id) {
     submitButton("Get answers"),
     h("small.thinking", "Asking the twins…"),
   );
-  return section(
-    "Brief",
-    "What is settled, where you agree and differ, and who can do what.",
-    h(".card.stack.brief", briefForm, parts, inquiryForm, answers),
+  const lead = h("p", "What is settled, where you agree and differ, and who can do what.");
+  return h(
+    "details",
+    h("summary", "A brief from the twins"),
+    h(".card.stack.brief", lead, briefForm, parts, inquiryForm, answers),
   );
 }
 

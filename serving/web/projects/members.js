@@ -21,21 +21,21 @@ import { editProject, ownsProject } from "./projects.js";
 
 /** @param {Session} me @param {Api.ProjectDetails} project @param {Action} load */
 export function renderMembers(me, project, load) {
-  const { id, title, names, guests, invited, owner } = project;
+  const { id, description, names, guests, invited, owner } = project;
   const isOwner = ownsProject(me, project);
   const others = Object.entries({ ...names, ...guests }).filter(([uid]) => uid !== me.uid);
   return h(
     ".card.stack",
+    description && [h("h2.kicker", "About"), h("p", { dir: "auto" }, description)],
     h("h2.kicker", "Members"),
     renderPeople(Object.values(names)),
     h("small", owner === me.uid ? "You own this project." : `${names[owner]} owns this project, and invites people.`),
     invited.length > 0 && h("small", `Invited: ${formatNames(invited)}`),
-    isOwner && button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, id, title))),
     Object.keys(guests).length > 0 && [
       h("h2.kicker", "Guests"),
       renderPeople(Object.values(guests)),
       h("small", "Guests see only the rooms in which they are asked."),
-      isOwner && button("Make all guests members", () => promoteGuests(project, load)),
+      isOwner && actions(button("Make all guests members", () => promoteGuests(project, load))),
     ],
     h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),
     h(
@@ -49,6 +49,10 @@ export function renderMembers(me, project, load) {
     ),
   );
 }
+
+/** @param {Session} me @param {Api.ProjectDetails} project */
+export const renderInviteButton = (me, { id, title }) =>
+  button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, id, title)));
 
 /** @param {string[]} names */
 const renderPeople = (names) => withSearch(names, actions(names.map(personBadge)));

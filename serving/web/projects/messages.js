@@ -3,7 +3,7 @@
 import { createConversation, hideButton, textBox, withdrawButton } from "../conversation/conversation.js";
 import { del, get, path, post, streamEvents } from "../lib/api.js";
 import { h, navigate, randomId, sleep } from "../lib/dom.js";
-import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
+import { button, field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 const RECONNECT_MS = 2000;
 const NOTICE =
@@ -13,8 +13,11 @@ const WITHDRAWAL =
 const HIDING =
   "It disappears for everybody, and no twin repeats it. Its author’s twin keeps what it learned, so an allergy still counts. Questions and decisions that came from it stay.";
 
-/** @param {ViewContext} context @param {string[]} members In the order of their colours. @param {boolean} isOwner */
-export async function renderMessages({ me, id, signal }, members, isOwner) {
+/**
+ * Return the `element`, and `countFrom(number)` for the others' messages from that one on.
+ * @param {ViewContext} context @param {string[]} members In the order of their colours. @param {boolean} isOwner
+ */
+export async function createMessages({ me, id, signal }, members, isOwner) {
   let page = await get("/projects/{id}/messages", { id });
   /** @type {Map<string, Api.ProjectMessage>} */
   const known = new Map();
@@ -49,6 +52,21 @@ export async function renderMessages({ me, id, signal }, members, isOwner) {
     add(page.messages);
   });
   const history = h(".history", { tabindex: 0, role: "group", "aria-label": "Messages" }, h(".stack", earlier, log));
+  const conversation = h(".stack.messages", { hidden: true }, history, composer);
+  const begin = () => {
+    invitation.hidden = true;
+    conversation.hidden = false;
+  };
+  const write = () => {
+    begin();
+    composer.querySelector("textarea").focus();
+  };
+  const invitation = h(
+    ".empty",
+    h("h2", "Start the conversation"),
+    h("p", "Share an idea or a worry. Your twin learns from what you write, and any message can be put to a vote."),
+    button("Write a message", write),
+  );
 
   /** @param {Api.ProjectMessage[]} messages New or changed ones. Those before the loaded pages are left out. */
   const add = (messages) => {
@@ -60,6 +78,7 @@ export async function renderMessages({ me, id, signal }, members, isOwner) {
     show(ordered, members, true);
     earlier.hidden = !page.older;
     history.hidden = !known.size;
+    if (known.size) begin();
   };
   /** @param {Api.ProjectMessage} message */
   const showOwn = (message) => {
@@ -68,7 +87,11 @@ export async function renderMessages({ me, id, signal }, members, isOwner) {
   };
   add(page.messages);
   follow(id, page.last_event_id, add, signal);
-  return h("section.stack.messages", h("h2", "Conversation"), history, composer);
+  /** @param {number} first */
+  const countFrom = (first) =>
+    [...known.values()].filter(({ number, is_yours, is_withdrawn }) => number >= first && !is_yours && !is_withdrawn)
+      .length;
+  return { element: h("div", invitation, conversation), countFrom };
 }
 
 /**

@@ -44,6 +44,7 @@ export function renderPlanners({ id: project, planners }, isOwner, load) {
   return h(
     ".card.stack",
     h("h2.kicker", "Planners"),
+    h("small", "Agents that may ask this group questions, and read its decisions."),
     h("ul.stack", planners.map(row)),
     isOwner && actions(quietButton("Admit a planner", admit)),
   );

@@ -1,76 +1,136 @@
-// The project view: the room form, rooms, members and context.
+// A project's home: what waits for the reader, one box to ask the group, and tabs for the rest.
 
-import { askQuestion, questionField } from "../question/ask.js";
-import { Problem, get, poll } from "../lib/api.js";
+import { Problem, get, path, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { form, quietButton, section, submitButton } from "../lib/widgets.js";
+import { formatTime, joinParts } from "../lib/format.js";
+import { renderFaces } from "../lib/people.js";
+import { createTabs, createUnreadBadge } from "../lib/tabs.js";
+import { actions, button, fold, form } from "../lib/widgets.js";
+import { markRead } from "../notifications/inbox.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
-import { renderRoomRow } from "../room/list.js";
+import { askQuestion, questionField } from "../question/ask.js";
+import { describeTurnout } from "../room/status.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
-import { renderDecisions } from "./decisions.js";
-import { renderMembers } from "./members.js";
-import { renderMessages } from "./messages.js";
+import { createDecisions } from "./decisions.js";
+import { renderInviteButton, renderMembers } from "./members.js";
+import { createMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
 import { ownsProject } from "./projects.js";
 
-const PAGE_SIZE = 10;
+const POLL_SECONDS = 4;
+const LATEST_ROOMS = 20;
+const VISIBLE_WAITING = 3;
+const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Lunch: pizza, sushi or curry?"];
 
 /** @param {ViewContext} context */
-export async function projectView({ me, id, signal }) {
-  const roomForm = h(
-    ".card",
-    form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Continue")),
-  );
-  const rooms = h("div");
-  const people = h("div");
+export async function projectView(context) {
+  const { me, id, signal } = context;
+  const first = await loadHome(me, id);
+  const [messages, notes] = await Promise.all([
+    createMessages(context, first.project.members, ownsProject(me, first.project)),
+    renderContext(id),
+  ]);
+  const heading = h("header.project-heading");
+  const waiting = h("div");
+  const asking = createAskBox(id);
+  const decisions = createDecisions(me, id);
+  const members = h("div");
   const planners = h("div");
-  const load = async () => {
-    const current = await get("/projects/{id}", { id }).catch((error) => {
-      if (![403, 404].includes(error.status)) throw error;
-    });
-    if (!current || !current.members.includes(me.uid))
-      throw new Problem({ detail: "You are not a member of this project." });
-    redraw(people, current, () => renderMembers(me, current, load));
-    redraw(planners, [current.planners, current.owner], () => renderPlanners(current, ownsProject(me, current), load));
-    const latest = await fetchRooms(me, id, 0);
-    redraw(
-      rooms,
-      latest,
-      () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(me, id, latest, 0))),
-    );
-    return current;
+  const unreadMessages = createUnreadBadge();
+  const unreadRooms = createUnreadBadge();
+
+  /** @param {typeof first} home */
+  const show = async ({ project, rooms, news }) => {
+    signal.throwIfAborted();
+    redraw(heading, project, () => renderHeading(me, project));
+    redraw(waiting, news.waiting, () => news.waiting.length > 0 && renderWaiting(news.waiting));
+    redraw(members, project, () => renderMembers(me, project, reload));
+    redraw(planners, project, () => renderPlanners(project, ownsProject(me, project), reload));
+    asking.examples.hidden = rooms.length > 0;
+
+    const isReading = tabs.getSelected() === "conversation";
+    const hasUnread = news.first_unread !== null;
+    unreadMessages.show(hasUnread && !isReading ? messages.countFrom(news.first_unread) : 0);
+    if (hasUnread && isReading) {
+      await markRead(me, { project: id });
+      dispatchEvent(new Event("messages-read"));
+    }
+    await decisions.update(rooms, news);
+    unreadRooms.show(decisions.countUnread());
   };
-  const project = await load();
-  const contextCard = await renderContext(id);
-  const { title, description } = project;
-  const messages = await renderMessages({ me, id, signal }, project.members, ownsProject(me, project));
-  poll(load, () => 4, signal);
+  const reload = () => loadHome(me, id).then(show);
+  const contents = [
+    { name: "conversation", label: ["Conversation", unreadMessages.element], content: messages.element },
+    { name: "decisions", label: ["Decisions", unreadRooms.element], content: [decisions.element, renderBrief(id)] },
+    { name: "settings", label: "Settings", content: h(".stack", members, notes, planners) },
+  ];
+  const tabs = createTabs("Project", path`#/projects/${id}`, contents, reload, signal);
+
+  await show(first);
+  poll(reload, () => POLL_SECONDS, signal);
+  return h(".project.stack", heading, waiting, asking.element, renderChoiceOffer(me, id), tabs.element);
+}
+
+/** @param {Session} me @param {string} id */
+async function loadHome(me, id) {
+  const news = await get("/people/{uid}/news", { uid: me.uid });
+  if (!Object.hasOwn(news, id)) throw new Problem({ detail: "You are not a member of this project." });
+  const [project, rooms] = await Promise.all([
+    get("/projects/{id}", { id }),
+    get("/rooms", { project: id, reader: me.uid, limit: LATEST_ROOMS }),
+  ]);
+  return { project, rooms, news: news[id] };
+}
+
+/** @param {Session} me @param {Api.ProjectDetails} project */
+function renderHeading(me, project) {
+  const { title, description, names, guests } = project;
+  const isAlone = Object.keys({ ...names, ...guests }).length === 1;
   return [
-    h("a.kicker.back", { href: "#/projects" }, "← All projects"),
-    h("h1", title),
-    description && h("p", description),
-    h(
-      ".columns",
-      h("div", renderChoiceOffer(me, id), roomForm, rooms, messages, renderDecisions(id), renderBrief(id)),
-      h("aside.stack", people, contextCard, planners),
+    h("h1", { dir: "auto" }, title),
+    description && h("p.about", { dir: "auto" }, description),
+    actions(
+      renderFaces(Object.values(names)),
+      isAlone && h("small", "Only you so far"),
+      ownsProject(me, project) && renderInviteButton(me, project),
     ),
   ];
 }
 
-/** @param {Session} me @param {string} id @param {number} offset */
-const fetchRooms = (me, id, offset) => get("/rooms", { project: id, reader: me.uid, limit: PAGE_SIZE, offset });
-
-/** @param {Session} me @param {string} id @param {Api.RoomSummary[]} rooms @param {number} offset */
-function renderRoomRows(me, id, rooms, offset) {
-  const rows = rooms.map(renderRoomRow);
-  const next = offset + PAGE_SIZE;
-  /** @type {HTMLElement} */
-  const more = h(
-    "li",
-    quietButton("Older rooms", async () =>
-      more.replaceWith(...renderRoomRows(me, id, await fetchRooms(me, id, next), next)),
-    ),
+/** @param {Api.WaitingRoom[]} rooms */
+const renderWaiting = (rooms) =>
+  h(
+    "section.awaited",
+    { "aria-label": "Waiting for you" },
+    h("h2.kicker", "Waiting for you"),
+    fold(rooms.map(renderWaitingRoom), VISIBLE_WAITING, "more-waiting", "ul"),
   );
-  return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
+
+/** @param {Api.WaitingRoom} room */
+function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }) {
+  const facts = joinParts(
+    needs === "vote" ? describeTurnout(turnout) : "There is a question for you",
+    closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
+  );
+  const about = h("div", h("h3", { dir: "auto" }, title), h("small", facts));
+  return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, h("span.button.primary", "Answer")));
+}
+
+/** Return the `element`, and the `examples` in it, which fill in the box. @param {string} project */
+function createAskBox(project) {
+  const question = questionField("");
+  const box = question.querySelector("textarea");
+  /** @param {string} example */
+  const tryOut = (example) => {
+    box.value = example;
+    box.focus();
+  };
+  const examples = h(
+    ".stack.examples",
+    h("small", "Ask in your own words. Your twins look for what suits everybody, and you decide. For example:"),
+    actions(EXAMPLES.map((example) => button(example, () => tryOut(example)))),
+  );
+  const asking = form((data) => askQuestion(data.get("question"), project), question, h("button.primary", "Continue"));
+  return { element: h(".card.stack.ask-box", asking, examples), examples };
 }

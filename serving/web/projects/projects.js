@@ -2,8 +2,18 @@
 
 import { del, fieldProblem, get, path, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
-import { actions, button, checkbox, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
-import { renderBadges, withSearch } from "../lib/people.js";
+import {
+  actions,
+  button,
+  checkbox,
+  field,
+  input,
+  openFormDialog,
+  quietButton,
+  submitButton,
+  tag,
+} from "../lib/widgets.js";
+import { renderFaces, withSearch } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 import { listGuestRooms, renderGuestRooms } from "./guest-rooms.js";
 
@@ -12,25 +22,56 @@ export const ownsProject = (me, { owner }) => me.owner || owner === me.uid;
 
 /** @param {ViewContext} context */
 export async function projectListView({ me }) {
-  const mine = await get("/people/{uid}/projects", { uid: me.uid });
-  /** @param {Api.ProjectSummary} project */
-  const card = ({ id, title, names }) =>
-    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), renderBadges(Object.values(names)));
-  return [
-    h("h1", "Our projects"),
-    h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
+  const [mine, news] = await Promise.all([
+    get("/people/{uid}/projects", { uid: me.uid }),
+    get("/people/{uid}/news", { uid: me.uid }),
+  ]);
+  const guestRooms = await listGuestRooms(me, mine);
+  const isEmpty = !mine.length && !guestRooms.length && !me.invitations.length;
+  return h(
+    ".projects",
     h(
-      ".stack",
-      me.invitations.map((invitation) => renderInvitation(me, invitation)),
-      h(".grid", mine.map(card)),
-      renderGuestRooms(await listGuestRooms(me, mine)),
+      "header.spread",
+      h("h1", "Our projects"),
       actions(
         (me.may_create_projects || mine.length > 0) && h("a.button.primary", { href: "#/ask" }, "Ask a question"),
         me.may_create_projects && button("New project", () => editProject(me)),
       ),
     ),
-  ];
+    h(
+      ".stack",
+      me.invitations.map((invitation) => renderInvitation(me, invitation)),
+      h(
+        ".grid",
+        mine.map((project) => renderProjectCard(project, news[project.id])),
+      ),
+      isEmpty && renderNoProjects(me),
+      renderGuestRooms(guestRooms),
+    ),
+  );
 }
+
+/** @param {Api.ProjectSummary} project @param {Partial<Api.ProjectNews>} news */
+const renderProjectCard = ({ id, title, names }, { waiting = [], first_unread = null } = {}) =>
+  h(
+    "a.card.stack.project-card",
+    { href: path`#/projects/${id}` },
+    h("h2", { dir: "auto" }, title),
+    actions(
+      renderFaces(Object.values(names)),
+      first_unread !== null && tag("New messages"),
+      waiting.length > 0 && tag(`${waiting.length} waiting for you`, "chosen"),
+    ),
+  );
+
+/** @param {Session} me */
+const renderNoProjects = (me) =>
+  h(
+    ".card.empty",
+    h("h2", "Who do you decide with?"),
+    h("p", "A project is a group with things to decide: a household, a team, friends planning a trip."),
+    h("p", me.may_create_projects ? "Your first question starts one." : "To join one, ask its owner for the link."),
+  );
 
 /** @param {Session} me @param {Api.Invitation} invitation */
 function renderInvitation(me, { id, title }) {

@@ -7,7 +7,7 @@ import { tag } from "../lib/widgets.js";
 import { describeTurnout, statusTag } from "./status.js";
 
 /** @param {Api.RoomSummary} room */
-export function renderRoomRow(room) {
+export function renderRoomRow(room, isUnread = room.has_unread) {
   const { room_id, title, asked_at, status, turnout, decision } = room;
   const isOpen = status === "open";
   const facts = joinParts(`Asked ${formatDate(asked_at)}`, isOpen && turnout && describeTurnout(turnout));
@@ -17,7 +17,7 @@ export function renderRoomRow(room) {
       "a.spread",
       { href: path`#/rooms/${room_id}` },
       h("div", h("h3", title), h("p", decision), h("small", facts)),
-      room.has_unread && tag("New comments", "chosen"),
+      isUnread && tag(room.has_unread ? "New comments" : "New", "chosen news"),
       statusTag(room),
     ),
   );

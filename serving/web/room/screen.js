@@ -27,7 +27,7 @@ const MAX_HEADLINE = 80; // characters
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
-  const href = isParticipant && !is_guest ? path`#/projects/${project}` : "#/projects";
+  const href = isParticipant && !is_guest ? path`#/projects/${project}/decisions` : "#/projects";
   return h("a.kicker.back", { href }, "← All rooms");
 }
 

@@ -69,6 +69,10 @@ class Tab:
         self.page.evaluate("new Promise((resolve) => setTimeout(resolve))")  # `hashchange` is a queued task.
         expect(self.page.locator("main[aria-busy]")).to_have_count(0)
 
+    def switch_to(self, name: str) -> None:
+        """Show one of a project's tabs."""
+        self.page.get_by_role("tab", name=name).click()
+
     def unfold(self, title: str) -> None:
         """Open a card once it is folded. A click on one that is about to fold itself would close it."""
         self.page.locator("details:not([open]) > summary").get_by_role("heading", name=title, exact=True).click()

@@ -29,7 +29,7 @@ def test_markdown_is_rendered_without_html_pictures_or_scripts(
 def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     kai, lu = client.create_group("page-garden", {"kai": {}, "lu": {}})
     tab.open_as(lu, f"{server.url}/#/projects/page-garden")
-    expect(tab.page.get_by_label("Your message")).to_be_visible()
+    tab.expect_text("Start the conversation")
     client.api.post_message("page-garden", person=kai, text="What do we plant: roses or tulips?")
     asked = tab.page.get_by_role("article", name="Kai")
     tab.press("Reply", asked)

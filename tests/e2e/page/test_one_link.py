@@ -300,6 +300,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
 def ask_second_question(tab: Tab) -> None:
     """Make the guests members, and ask a question on which the twins have a view."""
     tab.follow("All rooms")
+    tab.switch_to("Settings")
     tab.press("Make all guests members")
     tab.press("Make them members")
     tab.type("What shall we decide?", "Cinema on Thursday or Saturday?")

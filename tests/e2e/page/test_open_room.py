@@ -120,4 +120,4 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     tab.unfold("Why?")
     tab.expect_text("This replaces its earlier result: 22 June")
     tab.follow("All rooms")
-    expect(tab.page.get_by_role("link", name="Drinks")).to_contain_text("Decided")
+    expect(tab.page.get_by_role("listitem").filter(has_text="Drinks")).to_contain_text("Decided")

@@ -110,6 +110,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.type("Their IDs", ", ".join(friends))
     tab.press("Save")
     tab.follow("decide later")
+    tab.switch_to("Settings")
     tab.expect_text("Invited: ben, chloe and dev")
     tab.type("New note", NOTE)
     tab.press("Add")
@@ -122,7 +123,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
         friend.api.join_project(project, person.id)
         friend.upload(person.id, {file.name: file.read_bytes() for file in map(STORY.resolve_file, person.files)})
         friend.opt_in(person.id, project)
-    deployment.make_client("ana").opt_in("ana", tab.last_segment)
+    deployment.make_client("ana").opt_in("ana", tab.page.url.split("/")[-2])
 
 
 def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
@@ -169,7 +170,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     day = chosen[0]["start"][:10].replace("-", "")
     assert re.search(f"DTSTART.*:{day}", tab.download("Add to my calendar").read_text())
     tab.follow("All rooms")
-    tab.expect_text("Asked 1 Jun 2026")
+    tab.expect_text("Decided 1 Jun 2026")
     tab.check_layout("project")
 
 

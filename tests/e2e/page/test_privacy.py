@@ -39,6 +39,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     expect(page.get_by_text("trains stop at ten")).to_have_count(0)
     page.get_by_role("radio", name="Show me first").check()
     tab.press("Continue")
+    tab.switch_to("Settings")
     tab.follow("What my twin may share here")
     [allergy] = (entry.id for entry in client.api.get_profile("rosa").entries if "peanut" in entry.description.lower())
     client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
@@ -46,7 +47,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     project = page.url.rpartition("/")[2]
     for uid in ("sam", "ugo"):
         client.api.change_disclosure(uid, project, mode="only_vote")
-    page.goto(f"{server.url}/#/projects/{project}")
+    page.goto(f"{server.url}/#/projects/{project}/decisions")
+    page.get_by_text("A brief from the twins").click()
     tab.press("Get the brief")
     tab.expect_text("No decision stands yet.")
     tab.type("What else do you need to know?", "Who likes pizza?")

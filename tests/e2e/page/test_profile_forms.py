@@ -152,7 +152,7 @@ def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
 def test_project_rules_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Rula")
     tab.expect_text("Our projects")
-    tab.page.goto(f"{server.url}/#/projects/{client.create_project('ruled', 'rula')}")
+    tab.page.goto(f"{server.url}/#/projects/{client.create_project('ruled', 'rula')}/settings")
     for kind, fields in {
         "shortlist": {"The only options": "Cornwall\nBrittany"},
         "exclusion": {"Options that are ruled out": "Disneyland", "Until": "2026-08-31"},

@@ -32,7 +32,7 @@ def test_a_guest_is_let_in_promoted_and_removed(server: RunningServer, tab: Tab)
         tab.follow("My twin")
         expect(tab.item("“What is next?”")).to_contain_text("Only vote")
 
-        visit(tab, choir, "ana", f"{server.url}/#{choir.path}")
+        visit(tab, choir, "ana", f"{server.url}/#{choir.path}/settings")
         tab.expect_text("You own this project")
         tab.check_layout("guests")
         tab.press("Make all guests members")
