@@ -1,7 +1,7 @@
 // The ways to sign in, the view that a sign-in link opens, and a person's devices.
 
 import { askQuestion, questionField } from "../question/ask.js";
-import { renderScannableLink } from "../invitations/share.js";
+import { renderCopyableLink, renderQrCode } from "../invitations/share.js";
 import { del, post, token } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
@@ -175,18 +175,19 @@ export function confirmSignOut(me, next) {
 
 /** @param {Session} me */
 export function renderDevices(me) {
-  const add = async () =>
+  const add = async () => {
+    const link = await post("/people/{uid}/sign-in-links", { uid: me.uid });
     openDialog(
       "Add a device",
       h(
         ".stack",
-        h(
-          "p",
-          "Scan the code with your other device. It signs in as you, so do not pass it on. It works once, for 15 minutes.",
-        ),
-        renderScannableLink("Sign-in link", await post("/people/{uid}/sign-in-links", { uid: me.uid })),
+        h("p", h("b", "Let nobody else see this: it signs in as you.")),
+        h("p", "Scan the code with your other device. It works once, for 15 minutes."),
+        renderQrCode(link),
+        renderCopyableLink("Sign-in link", link),
       ),
     );
+  };
   return section(
     "Devices",
     "You have no password. Add a second device or an e-mail address, so that you can get back in if you sign out or lose this one.",

@@ -8,6 +8,7 @@ import {
   checkbox,
   field,
   input,
+  openDialog,
   openFormDialog,
   quietButton,
   submitButton,
@@ -16,7 +17,7 @@ import {
 import { formatDate } from "../lib/format.js";
 
 /** @param {string} label @param {Api.ScannableLink} link @param {Child[]} buttons */
-export function renderScannableLink(label, { url, qr_code }, ...buttons) {
+export function renderCopyableLink(label, { url }, ...buttons) {
   const address = input("link", { readonly: true, value: url, onfocus: () => address.select() });
   const copy = async () => {
     address.select();
@@ -27,11 +28,19 @@ export function renderScannableLink(label, { url, qr_code }, ...buttons) {
     ) ?? document.execCommand("copy"));
     toast(copied ? "Link copied." : "Copy the selected link.");
   };
-  return h(
-    ".scannable",
-    h(".stack", field(label, address), actions(button("Copy link", copy, { class: "primary" }), buttons)),
-    h("img", { src: qr_code, alt: "QR code of the link" }),
-  );
+  return h(".stack", field(label, address), actions(button("Copy link", copy, { class: "primary" }), buttons));
+}
+
+/** @param {Api.ScannableLink} link */
+export const renderQrCode = ({ qr_code }) => h("img.qr-code", { src: qr_code, alt: "QR code of the link" });
+
+/**
+ * Cover the page with an invitation's code, since whoever scans it would also see the ballot or note beside it.
+ * @param {string} subject @param {Api.ScannableLink} link
+ */
+function showQrCode(subject, link) {
+  const poster = openDialog(subject, renderQrCode(link), h("p", "Scan this with your phone’s camera to take part."));
+  poster.classList.add("poster");
 }
 
 /**
@@ -61,9 +70,10 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
     );
   /** @param {Api.LinkOut} link */
   const renderLink = (link) => [
-    renderScannableLink(
+    renderCopyableLink(
       "Invitation link",
       link,
+      button("Show QR code", () => showQrCode(subject, link)),
       navigator.share && button("Share", () => navigator.share({ text: subject, url: link.url })),
       h("a.button", { href: path`mailto:?subject=${subject}&body=${link.url}` }, "Send by e-mail"),
     ),

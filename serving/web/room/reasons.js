@@ -10,30 +10,32 @@ import { isActive } from "./status.js";
 
 const NO_OPINION = 2.5;
 
-/** Return the `element` and `update(state)`. The twin's reasons are loaded only while it is open. */
+/** Return the `element` and `update(state)`. The twin's reasons have their own fold, and load when it opens. */
 export function createWhy() {
   const shared = h(".stack");
   const own = h(".stack");
-  const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, own));
+  const heading = h("summary", h("h3.kicker", "Your twin’s ballot"), " ", tag("Only you see this"));
+  const sealed = h("details.own-reasons", heading, own);
+  const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, sealed));
   /** @type {Room} */
   let current;
   const loadOwn = async () => {
     const state = current;
-    if (!(element.open && state.isParticipant && isActive(state))) return;
+    if (!(sealed.open && state.isParticipant && isActive(state))) return;
     const { ratings } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
     if (state !== current) return;
     redraw(own, ratings, () => {
       const known = ratings.filter(({ score, status }) => score !== NO_OPINION || status === "unknown");
       const rows = known.map((rating) => renderRating(state, rating));
-      const heading = h(".spread", h("h3.kicker", "Your twin’s ballot"), tag("Only you see this"));
-      return rows.length > 0 && [heading, h("ul.stack", rows)];
+      return rows.length ? h("ul.stack", rows) : h("p", "Your twin has no view of these options.");
     });
   };
-  element.addEventListener("toggle", loadOwn);
+  sealed.addEventListener("toggle", loadOwn);
   /** @param {Room} state */
   const update = (state) => {
     current = state;
     element.hidden = !isActive(state) || !(state.isParticipant || state.record.count || state.record.sections.length);
+    sealed.hidden = !state.isParticipant;
     redraw(shared, [state.record, state.status], () => renderReasons(state));
     return loadOwn();
   };

@@ -55,7 +55,16 @@ export function createScreen(first, remove) {
     shared.outcome,
     why.element,
   ]);
-  const questions = h(".stack", own.conflicts, own.questions, shared.precedents);
+  const aboutLimits = h(".stack", own.conflicts, own.questions, own.notices);
+  const unfolded = h(".stack.if-filled");
+  // A result is shown around, so whatever names a limit of the reader is folded beside it.
+  const inPrivate = h(".stack");
+  const privateCard = h(
+    "details.card.folded-card.notice.in-private.if-filled",
+    h("summary", h("h2", "Please check in private")),
+    inPrivate,
+  );
+  const questions = h(".stack.if-filled", unfolded, privateCard, shared.precedents);
   const top = h(".stack");
   const belowProposal = h(".stack");
   const belowResult = h(".stack");
@@ -79,7 +88,7 @@ export function createScreen(first, remove) {
       h(
         ".stack.cards",
         [shared.draft, top, participation.seatOffer],
-        [beforeResult, record, belowProposal, own.card, belowResult, own.notices, seatRequests, shared.plan],
+        [beforeResult, record, belowProposal, own.card, belowResult, seatRequests, shared.plan],
         [shared.grid, offers.element, afterResult, nextSteps.element],
       ),
       debate.element,
@@ -102,6 +111,7 @@ export function createScreen(first, remove) {
     record.hidden = state.status === "draft";
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
+    move(aboutLimits, isOpen ? unfolded : inPrivate);
     move(questions, awaitsAgreement ? belowProposal : top);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.email, isOpen ? nextSteps.element : folded);

@@ -250,7 +250,10 @@ def ask_first_question(tab: Tab) -> str:
     assert count_clicks_and_fields(tab) == [2, 2]
     tab.expect_text("Nobody has answered yet")
     tab.expect_text("If need be")
+    tab.press("Show QR code")
     assert tab.page.get_by_alt_text("QR code").evaluate("(image) => image.decode().then(() => true)")
+    inspect(tab, "code")
+    tab.press("Close")
     inspect(tab, "share")
     return link
 

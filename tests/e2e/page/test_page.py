@@ -165,6 +165,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
             expect(tab.record.get_by_role("list", name=section["title"]).get_by_role("listitem")).to_have_text(
                 section["lines"]
             )
+    tab.unfold("Your twin\u2019s ballot")
     expect(tab.page.get_by_text("ruled out", exact=True).first).to_be_visible()
     tab.check_layout("unfolded")
     day = chosen[0]["start"][:10].replace("-", "")

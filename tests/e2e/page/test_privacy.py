@@ -60,6 +60,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
     room = client.decide(project, "What shall we eat?", ["rosa", *others], issues=issues)["room_id"]
     page.goto(f"{server.url}/#/rooms/{room}")
+    tab.unfold("Please check in private")
     tab.expect_text("A decision may not work for you")
     tab.check_layout("secret-room")
 
@@ -77,6 +78,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.check_layout("privacy")
     client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "use"}).raise_for_status()
     page.goto(f"{server.url}/#/rooms/{room}")
+    tab.unfold("Please check in private")
     tab.press("Reopen the decision")
     wait_for(lambda: client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)

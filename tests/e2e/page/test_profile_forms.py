@@ -78,6 +78,7 @@ def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, clien
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
     tab.expect_text("Some details are still to be confirmed")
     tab.check_layout("provisional")
+    tab.unfold("Please check in private")
     tab.press("Yes", tab.page.get_by_role("group", name="Question for you").filter(has_text="sesame"))
     expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)

@@ -52,6 +52,7 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     assert "only searched" in review.notice
 
     tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
+    tab.unfold("Please check in private")
     asked = tab.page.get_by_role("group", name="Are these all your limits?")
     expect(asked).to_contain_text("notes.md")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
