@@ -2,7 +2,7 @@
 
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { actions, checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
+import { checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 import { LISTENERS, UNRELEASED, createReleases, loadReleases, saveReleases } from "./releases.js";
 
 /** @typedef {{ id: string, title: string, room?: string }} Place A project, with the `room` that a guest answers for. */

@@ -21,12 +21,11 @@ import { editProject, ownsProject } from "./projects.js";
 
 /** @param {Session} me @param {Api.ProjectDetails} project @param {Action} load */
 export function renderMembers(me, project, load) {
-  const { id, description, names, guests, invited, owner } = project;
+  const { id, names, guests, invited, owner } = project;
   const isOwner = ownsProject(me, project);
   const others = Object.entries({ ...names, ...guests }).filter(([uid]) => uid !== me.uid);
   return h(
     ".card.stack",
-    description && [h("h2.kicker", "About"), h("p", { dir: "auto" }, description)],
     h("h2.kicker", "Members"),
     renderPeople(Object.values(names)),
     h("small", owner === me.uid ? "You own this project." : `${names[owner]} owns this project, and invites people.`),

@@ -89,7 +89,7 @@ function renderHeading(me, project) {
   const isAlone = Object.keys({ ...names, ...guests }).length === 1;
   return [
     h("h1", { dir: "auto" }, title),
-    description && h("p.about", { dir: "auto" }, description),
+    description && h("p.about", { dir: "auto", tabindex: 0 }, description),
     actions(
       renderFaces(Object.values(names)),
       isAlone && h("small", "Only you so far"),
