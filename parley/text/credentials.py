@@ -141,7 +141,8 @@ _PASSWORD_LIST = re.compile(
 )
 """A title such as "Passwords", and the paragraph below it."""
 _LISTED_SECRET = re.compile(_MIXED_TOKEN, re.IGNORECASE)
-_DATE = re.compile(r"(?<![\w-])\d{4}-\d\d-\d\d(?![\d-])")
+_MONTH = "January|February|March|April|May|June|July|August|September|October|November|December"
+_DATE = re.compile(rf"(?<![\w-])(?:\d{{4}}-\d\d-\d\d|(?:{_MONTH}) 20\d\d)(?![\d-])")
 
 
 def mask_secrets(text: str, before: str = "", after: str = "") -> str:

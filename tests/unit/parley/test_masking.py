@@ -136,3 +136,8 @@ def test_encoded_data_is_in_no_chunk_or_passage(data: str) -> None:
 def test_a_quote_of_masked_text_is_found(hidden: str) -> None:
     text = f"Look, {hidden} and {ALLERGY}"
     assert copy_quote(mask_text(text), f"Hello. {text} Bye.") == text
+
+
+def test_the_year_of_a_date_is_no_code() -> None:
+    assert mask_text("I mended the keypad on 10 July 2027.") == "I mended the keypad on 10 July 2027."
+    assert mask_text("The keypad now takes 2027.") == "The keypad now takes [secret]."
