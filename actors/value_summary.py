@@ -124,13 +124,15 @@ class ValueSummaryWriter:
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
         """Collect what to write from: what counts in rooms, less all that is private or has ended.
 
-        Entries and choices come first, and passages get the space that they leave.
+        Entries and choices come first, and passages get the space that they leave. Passages alone are small talk.
         """
         entries = [entry for entry in _order_entries(self._policy.profile) if self._may_show(entry.quote)]
         telling = [(id, choice) for id, choice in self._fold.profile.decisions.items() if choice.shows_values]
         choices = [OwnWords(cite_decision(id, choice)) for id, choice in telling[-_MAX_CHOICES:]]
         candidates = interleave([map(self._present_entry, entries), choices])
         sample = take_fitting(candidates, lambda remark: remark.size, _MAX_CHARS)
+        if not sample:
+            return ValuesMaterial((), (), ())
 
         space = _MAX_CHARS - sum(remark.size for remark in sample)
         passages = take_fitting(await self._find_passages(load_namespace, entries), _measure_passage, space)

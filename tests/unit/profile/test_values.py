@@ -274,3 +274,11 @@ async def test_a_confirmed_sentence_outlasts_a_new_version_but_not_its_evidence(
     assert [(value.text, value.confirmed) for value in account] == [(VALUE, True), ("I like a walk.", False)]
     await pair.ana.editor.correct(await pair.find_entry("ana", "pizza"), "not_me", "c")
     assert await pair.list_values() == []
+
+
+async def test_no_account_is_written_from_small_talk_alone() -> None:
+    pair = Pair()
+    await pair.world.upload("ana", "diary.md", "Frost. The leeks are lifted, which matters to me.", shared=True)
+    await pair.restart()
+    await pair.ana.editor.refresh_values()
+    assert "WrittenValues" not in pair.model.prompts
