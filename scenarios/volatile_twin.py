@@ -21,7 +21,7 @@ from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
-from ingestion.events.secrecy import find_covered, list_stored_messages
+from ingestion.events.secrecy import find_covered, is_confided, list_stored_messages
 from ingestion.events.statements import is_understood
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
@@ -291,13 +291,15 @@ class VolatileTwin:
         """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
         events = await self.read_events()
         covered = find_covered(list_stored_messages(events))
-        covered |= {item.revision.item for item in select_events(events, ItemImported) if item.confidential}
+        items = select_events(events, ItemImported)
+        messages = {item.revision.item: item for item in items if item.confidential or item.revision.item in covered}
 
         fold = self.twin.memory.fold
         exposed = {entry.id for entry in fold.profile.entries if not entry.confidential}
         for stated in select(events, PreferenceStated):
             id = str(stated.id)
-            if id in exposed and get_item_id(stated.event) in covered:
+            message = messages.get(get_item_id(stated.event) or "")
+            if id in exposed and message and is_confided(stated.event.statement, message):
                 await self.append(build_correction(fold, [id], "private", f"confided:{id}", self.clock.now()))
 
     def _note_unread(self, sources: Sequence[SourceText], extraction: Extraction) -> None:

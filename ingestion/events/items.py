@@ -138,7 +138,9 @@ class DocumentItems:
 
         for extracted in statements:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
-            statement = extracted.statement.make_private(confidential=True) if confidential else extracted.statement
+            statement = extracted.statement
+            if confidential:
+                statement = statement.make_private(confidential=secrecy.is_confided(statement, event))
             place = f"{shorten_key(revision.item, 120)}@{revision.digest}:{extracted.start}"
             events.append(build_preference_event(upload, statement, span, place, revision))
         return ItemVersion(revision, events)
