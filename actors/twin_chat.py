@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import partial
 
 from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
@@ -43,7 +44,7 @@ from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
-from parley.chat import Answer, PageLink, Receipt, ReceiptKind
+from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError, LlmUnavailable, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -139,12 +140,15 @@ class TwinChat:
         """
         is_owner = message.event.sender == self._principal.uid
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
+        await self._announce(message.event, "Looking through what I know")
         exchange = await self._gather_evidence(message, search, is_owner=is_owner)
 
         reply = await self._generate_reply(exchange)
         exchange.answer = _convert_reply(reply, exchange.found, has_llm=exchange.has_llm)
         if is_owner and reply.stands_alone:
             self._memory.recorder.note_standalone(str(message.id))
+        if reply.is_statement:
+            await self._announce(message.event, "Learning from your message")
         exchange.recorded = await self._memory.record_message(message, states_nothing=reply.states_nothing)
         stated = exchange.recorded.entries  # A command may take some of them back.
 
@@ -183,7 +187,7 @@ class TwinChat:
             with suppress(RetrievalError):  # The search has named what is unavailable.
                 await self._retrieval.add_cited(search, found)
 
-        toolbox = self._build_toolbox(search, fresh)
+        toolbox = self._build_toolbox(sent, search, fresh)
         has_llm = self._dependencies.model is not None
         return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, has_llm)
 
@@ -213,6 +217,7 @@ class TwinChat:
 
         if self._dependencies.model is None:  # The offline reply depends on what was recorded.
             exchange.recorded = await self._memory.record_message(message)
+        await self._announce(message.event, "Thinking")
         return await self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink)
 
     async def _run_button_tool(self, exchange: _Exchange) -> None:
@@ -226,6 +231,7 @@ class TwinChat:
     async def _run_command(self, exchange: _Exchange, command: Command) -> None:
         """Plan the events of a command such as "forget", say what they do, and answer any question beside it."""
         message = exchange.message
+        await self._announce(message.event, "Carrying out your request")
         fresh = await self._load_fresh(message)
         runner = CommandRunner(
             command=command,
@@ -369,7 +375,7 @@ class TwinChat:
             found.nearest = await self._memory.selector.rank([search.text, *written])
         return found
 
-    def _build_toolbox(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
+    def _build_toolbox(self, sent: MessageSent, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
         """Build the tools for one message. They search with the rights of its sender."""
 
         async def search_again(tool: SearchMemory) -> AnswerRequest:
@@ -389,12 +395,21 @@ class TwinChat:
             request = build_request(search, excerpts, self._memory.fold, self._dependencies.clock.now())
             return request.add_results(*count_messages(written, request))
 
-        return Toolbox(self._dependencies, search_again, search_decisions, find_chats)
+        return Toolbox(self._dependencies, search_again, search_decisions, find_chats, partial(self._announce, sent))
 
     def _build_sink(self, sent: MessageSent) -> TextSink:
         """Return a function that publishes pieces of an answer on the message's channel."""
+        return lambda text: self._publish(sent, ChatToken(text=text))
+
+    async def _announce(self, sent: MessageSent, step: str) -> None:
+        """Tell the owner which step has begun. A guest does not learn where the twin looks."""
+        if sent.sender == self._principal.uid:
+            await self._publish(sent, ChatToken(step=step))
+
+    async def _publish(self, sent: MessageSent, token: ChatToken) -> None:
+        """Send a token to whoever waits for the answer to a message."""
         channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
-        return lambda text: self._dependencies.publish(channel, text)
+        await self._dependencies.publish(channel, token.model_dump_json())
 
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
         """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""

@@ -69,17 +69,38 @@ class RecordedEntry(Value):
     ended: bool = Field(description="The message replaced this entry, or says that it no longer holds.")
 
 
+class ChatToken(Value):
+    """A provisional piece of an answer, or news of the work on it."""
+
+    text: str = ""
+    step: str = Field(default="", description="What the twin has begun to do. Show it until the next piece.")
+
+
+class OptionCard(Value):
+    """An option that the twin advises on, for a client that shows more than text."""
+
+    label: str
+    is_recommended: bool
+    score: float | None = Field(description="From 0 to 5. Null if the twin does not know what the person thinks.")
+    proposal: str = Field(description="What to do, if the label does not say all.")
+    explanation: str
+    to_check: tuple[str, ...] = Field(description="What may yet rule it out.")
+    replaces: str = Field(description="The paragraph of the answer or its receipts that says the same.")
+
+
 class PickList(Value):
     """What a command may have meant, or what was recommended. The next message can pick from it by number.
 
     Attributes:
         keys: The ID of each entry, the fingerprint of each sentence, or `<recommendation>:<label>`.
         lines: The numbered line of the answer that describes each.
+        cards: One for each line, if they are advice.
     """
 
     action: Action
     keys: tuple[str, ...]
     lines: tuple[str, ...]
+    cards: tuple[OptionCard, ...] = ()
 
 
 class Answer(Value):

@@ -6,7 +6,7 @@ from textwrap import shorten
 
 from actors.chat.workspace import OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
 from negotiation.view import RoomState, RoomView
-from parley.chat import Answer, GroupQuestion, PageLink, PickList
+from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
 from parley.records import Evidence
@@ -16,7 +16,7 @@ from serving.api.notifications import NotificationOut, list_notifications
 from serving.api.privacy import OwnRating, list_own_ratings
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
-from serving.api.recommendations import ChoiceIn, RecommendationIn, choose, recommend
+from serving.api.recommendations import ChoiceIn, Recommendation, RecommendationIn, choose, recommend
 from serving.api.rooms import view_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
@@ -128,25 +128,26 @@ class ChatWorkspace:
         # Each line cites the stored recommendation, so that the answer is erased with it.
         event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
-        labels = [advice.option for advice in ranking.recommendations if advice.status != "violated"]
-        lines = tuple(f"{number}. {label}" for number, label in enumerate(labels, 1))
-        picks = PickList(action="choose", keys=tuple(f"{ranking.id}:{label}" for label in labels), lines=lines)
+        possible = [advice for advice in ranking.recommendations if advice.status != "violated"]
+        picks = PickList(
+            action="choose",
+            keys=tuple(f"{ranking.id}:{advice.option}" for advice in possible),
+            lines=tuple(f"{number}. {advice.option}" for number, advice in enumerate(possible, 1)),
+            cards=tuple(_build_card(advice, ranking.recommended) for advice in possible),
+        )
 
         results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
         results += [ToolResult(f"\n{advice.summary}", (*advice.evidence, stored)) for advice in ranking.recommendations]
-        if labels:
-            results.append(
-                ToolResult(
-                    "\n".join(["\nWhich do you take?", *lines]), pick_list=picks, group_question=ranking.group_question
-                )
-            )
+        if possible:
+            question = "\n".join(["\nWhich do you take?", *picks.lines])
+            results.append(ToolResult(question, pick_list=picks, group_question=ranking.group_question))
         return results
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
         """Prepare a question for one of the person's groups. Only the person can send it."""
         project = (await self._find_project(person, tool.project)).id if tool.project else None
         offered = GroupQuestion(project=project, question=tool.question, options=tool.options)
-        text = f"Nothing is sent yet. With “Propose to the group” below, you can check and send: “{tool.question}”"
+        text = f"Nothing is sent yet. One tap on the card below puts this to the group: “{tool.question}”"
         return ToolResult(text, group_question=offered)
 
     async def choose(self, person: str, key: str) -> Answer:
@@ -219,6 +220,19 @@ class ChatWorkspace:
         is_closed = room.summary.status == "closed"
         sequel = await self._decisions.describe_sequel(room.closings[-1].proposal) if is_closed else ""
         return f"{sequel} At the time: " if sequel else ""
+
+
+def _build_card(advice: Recommendation, recommended: str | None) -> OptionCard:
+    """Build the card for an option that is not ruled out. `recommended` is the label of the twin's choice."""
+    return OptionCard(
+        label=advice.option,
+        is_recommended=advice.option == recommended,
+        score=None if advice.basis == "unknown" else advice.score,
+        proposal=advice.proposal,
+        explanation=advice.explanation,
+        to_check=tuple(advice.unknowns) if advice.status == "unknown" else (),
+        replaces=advice.summary,
+    )
 
 
 def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:

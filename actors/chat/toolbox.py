@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 
 from actors.chat.decisions import FoundDecision
-from actors.chat.interface import AnswerRequest
+from actors.chat.interface import AnswerRequest, TextSink
 from actors.chat.offline.availability import describe_availability
 from actors.chat.offline.generator import DONT_KNOW, search_everything
 from actors.chat.portrait import describe_name, list_category, list_changes
@@ -49,6 +49,16 @@ _MAX_MATCHES = 8  # texts, or decisions with a query
 _MAX_LISTED = 20  # decisions, without a query
 _MAX_RELATED = 40
 _LIFETIME_DAYS = 36_500
+_STEPS: dict[type[Tool], str] = {
+    SearchMemory: "Searching your notes and messages",
+    SearchDecisions: "Looking through your decisions",
+    CheckCalendar: "Checking your calendar",
+    Recommend: "Weighing options against your tastes and limits",
+    OfferGroupQuestion: "Preparing a question for the group",
+    ExplainDecision: "Reading the room's record",
+    ListWaiting: "Checking your inbox",
+}
+_DEFAULT_STEP = "Reading your profile"
 
 
 @dataclass(frozen=True)
@@ -59,12 +69,14 @@ class Toolbox:
         search: Runs another search, with the rights of the same sender.
         search_decisions: Finds the decisions for a text that held at a time, with the same rights.
         find_chats: Retrieves the chats with somebody, by their name. It is for the owner only.
+        announce: Tells the sender which step has begun.
     """
 
     dependencies: TwinDependencies
     search: Callable[[SearchMemory], Awaitable[AnswerRequest]]
     search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
     find_chats: Callable[[str], Awaitable[AnswerRequest]]
+    announce: TextSink
 
     async def list_targets(self, request: AnswerRequest) -> Sequence[ToolTarget]:
         """Describe the owner's projects and rooms. A guest gets none."""
@@ -84,6 +96,7 @@ class Toolbox:
 
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
+        await self.announce(_STEPS.get(type(tool), _DEFAULT_STEP))
         if isinstance(tool, LookUpName) and request.is_owner:
             request = await self._add_texts(tool.name, request)
         if not isinstance(tool, SearchMemory):
@@ -102,6 +115,7 @@ class Toolbox:
 
     async def answer(self, tool: Tool, request: AnswerRequest) -> Answer:
         """Run a tool, and report its result in words that code writes."""
+        await self.announce(_STEPS.get(type(tool), _DEFAULT_STEP))
         if not isinstance(tool, SearchMemory):
             return join_results("profile", await self._read_or_explain(tool, request))
         if tool.period or tool.person:

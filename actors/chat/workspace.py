@@ -86,7 +86,9 @@ class Recommend(Tool):
     """Rank or propose options, with reasons, by the person's limits, values and earlier choices."""
 
     question: str = Field(min_length=1, max_length=2_000, description="All its parts, with any wish or limit stated.")
-    options: tuple[str, ...] = Field(default=(), max_length=32, description="Leave it empty to get suggestions.")
+    options: tuple[str, ...] = Field(
+        default=(), max_length=32, description="Bare labels, fit for a group. None for suggestions."
+    )
     project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
     searches: tuple[str, ...] = Field(
         default=(), max_length=32, description="A few short English phrases for tastes and limits that could matter."

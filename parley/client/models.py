@@ -251,6 +251,13 @@ class BriefSide(Model):
     quotes: list[PublicQuote]
 
 
+class ButtonCall(Model):
+    """The tool behind a button that the person pressed. The tool validates its `arguments`."""
+
+    name: str
+    arguments: dict[str, Any]
+
+
 class CalendarFeed(Model):
     """A calendar subscription."""
 
@@ -309,6 +316,8 @@ class ChatOut(Model):
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
     """Numbered lines of the answer. Send a number to pick one."""
+    cards: list[parley.chat.OptionCard] = Field(default_factory=list)
+    """If `pick_list` is advice, one for each of its lines."""
     links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
     group_question: parley.chat.GroupQuestion | None = None
@@ -372,6 +381,8 @@ class Completion(Model):
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
     """Numbered lines of the answer. Send a number to pick one."""
+    cards: list[parley.chat.OptionCard] = Field(default_factory=list)
+    """If `pick_list` is advice, one for each of its lines."""
     links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
     group_question: parley.chat.GroupQuestion | None = None
@@ -2551,10 +2562,14 @@ class TurnOut(Model):
     role: Literal["person", "twin"]
     content: str
     at: datetime
+    tool: ButtonCall | None = None
+    """What the message called. A retry must repeat it."""
+    kind: Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"] | None = None
     receipts: list[parley.chat.Receipt] = Field(default_factory=list)
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
     pick_list: list[str] = Field(default_factory=list)
+    cards: list[parley.chat.OptionCard] = Field(default_factory=list)
     links: list[parley.chat.PageLink] = Field(default_factory=list)
     group_question: parley.chat.GroupQuestion | None = None
 

@@ -2,7 +2,6 @@
 
 import hashlib
 import io
-import os
 import sys
 import tarfile
 from dataclasses import dataclass
@@ -38,9 +37,8 @@ class NpmModule:
     def _install(self, folder: Path) -> None:
         """Download the package, verify it, and unpack it into a folder. Raises `DownloadError`."""
         print(f"Downloading {self.package} {self.version} from npm", file=sys.stderr)
-        registry = os.environ.get("NPM_CONFIG_REGISTRY", _REGISTRY).rstrip("/")
-        url = f"{registry}/{self.package}/-/{self.package}-{self.version}.tgz"
-        advice = "Check the network, or set NPM_CONFIG_REGISTRY to a mirror."
+        url = f"{_REGISTRY}/{self.package}/-/{self.package}-{self.version}.tgz"
+        advice = f"Check the network, or copy {folder} from a machine on which `parley download` has run."
         try:
             response = httpx.get(url, follow_redirects=True, timeout=_TIMEOUT_S).raise_for_status()
         except httpx.HTTPError as cause:

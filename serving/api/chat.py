@@ -17,7 +17,7 @@ from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
-from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, Receipt, RecordedEntry
+from parley.chat import Answer, AnswerKind, ChatToken, GroupQuestion, OptionCard, PageLink, Receipt, RecordedEntry
 from parley.clock import next_timestamp
 from parley.cost import Cost
 from parley.errors import RequestError, ServerError
@@ -91,6 +91,7 @@ class AnswerDetails(Schema):
     recorded: list[RecordedEntry] = Field([], description="The profile entries that the message added or ended.")
     importing: bool = Field(False, description="An import of yours was still running.")
     pick_list: list[str] = Field(default=[], description="Numbered lines of the answer. Send a number to pick one.")
+    cards: list[OptionCard] = Field(default=[], description="If `pick_list` is advice, one for each of its lines.")
     links: list[PageLink] = Field(default=[], description="The rooms that it is about, and pages to go on from.")
     group_question: GroupQuestion | None = Field(default=None, description="What it offers to put to a group.")
 
@@ -103,12 +104,6 @@ class ChatOut(AnswerDetails):
     cost: Cost = Cost()
 
 
-class ChatToken(Schema):
-    """A provisional piece of an answer."""
-
-    text: str
-
-
 class TurnOut(Schema):
     """One message of a chat session."""
 
@@ -116,9 +111,12 @@ class TurnOut(Schema):
     role: Literal["person", "twin"]
     content: str
     at: datetime
+    tool: ButtonCall | None = Field(default=None, description="What the message called. A retry must repeat it.")
+    kind: AnswerKind | None = None
     receipts: list[Receipt] = Field(default=[])
     evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
     pick_list: list[str] = Field(default=[])
+    cards: list[OptionCard] = Field(default=[])
     links: list[PageLink] = Field(default=[])
     group_question: GroupQuestion | None = None
 
@@ -284,6 +282,7 @@ def _present_answer(message_id: str, answer: Answer) -> ChatOut:
         message_id=message_id,
         answer=answer.text,
         pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
+        cards=list(answer.pick_list.cards) if answer.pick_list else [],
         **answer.model_dump(exclude={"text", "pick_list", "read", "quoted_rooms"}),
     )
 
@@ -297,7 +296,7 @@ async def stream_answer(
         reply = asyncio.create_task(_ask_twin(thread, message_id, services, access))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
-                yield StreamEvent("token", ChatToken(text=token).model_dump())
+                yield StreamEvent("token", ChatToken.model_validate_json(token).model_dump())
         try:
             answer = await reply
         except (ServerError, RequestError) as error:
@@ -351,15 +350,19 @@ def _present_turn(turn: StoredEvent[ChatTurn]) -> TurnOut:
     """Convert a stored message or answer to its API form."""
     event = turn.event
     if isinstance(event, MessageSent):
-        return TurnOut(message_id=event.message_id, role="person", content=event.content, at=turn.occurred_at)
+        return TurnOut(
+            message_id=event.message_id, role="person", content=event.content, at=turn.occurred_at, tool=event.tool
+        )
     return TurnOut(
         message_id=event.message_id,
         role="twin",
         content=event.answer.text,
         at=turn.occurred_at,
+        kind=event.answer.kind,
         receipts=list(event.answer.receipts),
         evidence=list(event.answer.evidence),
         pick_list=list(event.answer.pick_list.lines) if event.answer.pick_list else [],
+        cards=list(event.answer.pick_list.cards) if event.answer.pick_list else [],
         links=list(event.answer.links),
         group_question=event.answer.group_question,
     )

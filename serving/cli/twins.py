@@ -103,7 +103,7 @@ def _send_message(client: "Client", person: str, text: str, session: str) -> "mo
         for event in client.chat_events(person, message=text, session_id=session):
             if event.kind == "token":
                 provisional += event.json["text"]
-                spinner.update(build_text(provisional))
+                spinner.update(build_text(event.json.get("step") or provisional))
             elif event.kind == "done":
                 stored = event.data
     return models.ChatOut.model_validate_json(stored)

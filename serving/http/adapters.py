@@ -10,6 +10,7 @@ from fastapi.responses import PlainTextResponse, StreamingResponse
 
 from memory.journal.uploads import ReadingChoice
 from negotiation.view import ActionOut
+from parley.chat import ChatToken
 from parley.identity import UID_PATTERN
 from parley.people import Person
 from parley.rooms.public import FailureFrame, Frame, MessageFrame, ResultFrame, RoundFrame, SubmissionFrame
@@ -26,7 +27,7 @@ from serving.api import (
     sources,
     uploads,
 )
-from serving.api.chat import ChatIn, ChatOut, ChatToken, send_message, stream_message
+from serving.api.chat import ChatIn, ChatOut, send_message, stream_message
 from serving.api.completions import Completion, CompletionIn
 from serving.api.messages import ProjectMessage
 from serving.api.operation import Operation

@@ -36,10 +36,9 @@ declare global {
   /** An open chat. */
   interface Conversation {
     me: Session;
-    signal: AbortSignal;
-    pick: (number: number) => void;
     session: string;
-    log: HTMLElement;
+    projects: Api.ProjectSummary[];
+    send: (message: string, tool?: Api.ToolIn) => void;
   }
 
   type RunTool = (label: string, name?: string, values?: Api.ToolIn["arguments"]) => void;

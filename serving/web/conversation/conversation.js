@@ -114,9 +114,19 @@ export function hideButton(noun, consequence, hide) {
   return quietButton("Hide", () => openFormDialog(`Hide this ${noun}?`, hide, h("p", consequence), notice, confirm));
 }
 
+/**
+ * Enter sends, and Shift+Enter starts a line. A phone has no such keys, so there only the button sends.
+ * @param {KeyboardEvent & { target: HTMLTextAreaElement }} event
+ */
+export function sendOnEnter(event) {
+  if (event.key !== "Enter" || event.shiftKey || event.isComposing || matchMedia("(pointer: coarse)").matches) return;
+  event.preventDefault();
+  event.target.form.requestSubmit();
+}
+
 /** @param {Channel} channel */
 function createComposer(channel) {
-  const box = textBox();
+  const box = textBox("", { rows: 2, class: "growing", onkeydown: sendOnEnter });
   const reference = h(".replying");
   /** @type {Message} */
   let answered;
@@ -129,11 +139,24 @@ function createComposer(channel) {
       () => message && [h("span.reference", describeReply(message)), quietButton("Cancel reply", () => setAnswered())],
     );
   };
-  const send = async () => {
+  /** @param {string} text @param {Message} [original] What it replies to. */
+  const deliver = async (text, original) => {
+    try {
+      await channel.post({ text, replies_to: original?.id });
+    } catch (error) {
+      box.value = `${box.value}\n${text}`.trim(); // It can be sent again.
+      setAnswered(original);
+      Promise.reject(error); // main.js reports it, and later messages still go out.
+    }
+  };
+  let lastDelivery = Promise.resolve();
+  /** Free the box at once, and post after the earlier messages. */
+  const send = () => {
     const text = box.value;
-    await channel.post({ text, replies_to: answered?.id });
-    if (box.value === text) box.value = "";
+    const original = answered;
+    box.value = "";
     setAnswered();
+    lastDelivery = lastDelivery.then(() => deliver(text, original));
   };
   /** @param {Message} message */
   const replyTo = (message) => {

@@ -115,10 +115,12 @@ export async function poll(load, seconds, signal) {
  * @template {Method} M
  * @template {Path<M>} P
  * @param {M} method @param {P} template @param {Input<M, P>} input
+ * @param {Action} [onOpen] Called once the server has accepted the request.
  * @returns {AsyncGenerator<Frame<M, P> & { id?: string }>}
  */
-export async function* streamEvents(method, template, input) {
+export async function* streamEvents(method, template, input, onOpen) {
   const response = await request(method, template, input);
+  onOpen?.();
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   const next = () =>
     reader.read().catch((error) => {

@@ -15,6 +15,7 @@ const endsList = (state, line, _end, isLookingAhead) => isLookingAhead && state.
 const parser = new MarkdownIt({ html: false, linkify: true });
 parser.disable(["code", "entity", "lheading", "reference"]); // They would change or hide what was meant as plain text.
 parser.block.ruler.before("paragraph", "ends_list", endsList, { alt: ["paragraph"] });
+/** @param {string} url */
 parser.validateLink = (url) => /^(https?:\/\/|mailto:)/i.test(url);
 
 /** @param {string} text */

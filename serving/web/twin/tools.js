@@ -4,7 +4,6 @@ import { get } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { splitItems } from "../lib/format.js";
 import { button, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
-import { askQuestion } from "../question/ask.js";
 import { isActive } from "../room/status.js";
 
 export const INTERVIEW = "Interview me";
@@ -59,23 +58,6 @@ async function recommend(me, run) {
     field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave it empty to get proposals."),
     projects.length > 0 && field("Project", select("project", choices), "Its notes, results and budget apply."),
     submitButton("Ask for advice"),
-  );
-}
-
-/**
- * Show the filled-in preview of a question. Its words come from a private chat, so the person sees them before others do.
- * @param {Session} me @param {Api.GroupQuestion} offered
- */
-export async function proposeToGroup(me, { project, question, options }) {
-  if (project) return askQuestion(question, project, options);
-  const projects = await get("/people/{uid}/projects", { uid: me.uid });
-  if (projects.length < 2) return askQuestion(question, projects[0]?.id, options);
-  const choices = projects.map(({ id, title }) => [id, title]);
-  openFormDialog(
-    "Which group?",
-    (data) => askQuestion(question, data.get("project"), options),
-    field("Project", select("project", choices)),
-    submitButton("Continue"),
   );
 }
 

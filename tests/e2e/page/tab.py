@@ -95,7 +95,8 @@ class Tab:
         self.type("Message", message)
         self.page.keyboard.press("Enter")
         answer = self.page.get_by_role("article").last
-        expect(answer.get_by_role("button", name="Not quite")).to_be_visible()
+        expect(answer).not_to_have_attribute("aria-busy", "true")
+        expect(answer.locator(".error")).to_have_count(0)
         return answer
 
     def download(self, button: str) -> Path:

@@ -1,6 +1,6 @@
 """Every button of the chat, offline, in a real browser."""
 
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
@@ -56,7 +56,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")
     use("Check my calendar", "Check", fields={"Day": "2027-01-02"}, gives="Dentist")
     use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
-    use("1. Thai food", gives="You chose")
+    use("Choose Thai food", gives="You chose")
     hobby = {"What are you choosing?": "A hobby", "Options": "origami\nbouldering"}
     use("Recommend", "Ask for advice", fields=hobby, gives="I don't know which you would prefer")
     tab.type("Message", "Keep the boiler stuff between us")
@@ -83,12 +83,37 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.type("What are you choosing?", "Dinner on Friday")
     page.get_by_role("combobox", name="Project").select_option("page-tools")
     tab.press("Ask for advice")
-    expect(page.locator(".answer:last-child .pick-list").get_by_role("button", name="Thai")).to_be_visible()
+    expect(page.locator(".answer:last-child .option-cards").get_by_role("button", name="Thai")).to_be_visible()
 
-    use("Recommend", "Ask for advice", fields=hobby, gives="bouldering")
+    use("Recommend", "Ask for advice", fields=hobby, gives="Which do you take?")
     page.reload()
-    page.locator(".answer:last-child").get_by_role("button", name="Propose to the group").click()
-    tab.press("Ask the group")
+    expect(page.locator(".answer:last-child .answer-text")).not_to_contain_text("origami")  # It has a card.
+    offer = page.get_by_role("group", name="Propose to the group").last
+    expect(offer.get_by_role("listitem")).to_have_count(2)
+    tab.press("Ask “Page-Tools”", offer)
     page.wait_for_url("**/#/rooms/*")
     expect(page.locator("main")).to_contain_text("Origami")
     expect(page.locator("main")).not_to_contain_text("A hobby")
+
+    room_url = page.url
+    page.go_back()
+    tab.press("Ask “Page-Tools”", offer)
+    expect(page).to_have_url(room_url)
+
+
+def test_quick_messages_keep_their_order(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("hasty")
+    messages = ["I love figs.", "I hate olives.", "I love plums."]
+    held: list[Route] = []
+    tab.page.route("**/twin/*/chat", lambda route: route.continue_() if held else held.append(route))
+    tab.open_as(uid, f"{server.url}/#/chat/quick")
+    for message in messages:
+        tab.type("Message", message)
+        tab.press("Send")
+    expect(tab.page.locator(".message")).to_have_text(messages)
+
+    held[0].continue_()
+    expect(tab.page.locator(".answer[aria-busy]")).to_have_count(0)
+    tab.page.reload()
+    expect(tab.page.locator(".message")).to_have_text(messages)
+    expect(tab.page.locator(".message + .answer")).to_contain_text(["fig", "olive", "plum"])

@@ -287,9 +287,9 @@ def test_ratings_and_choices_teach_the_twin(deployment: Deployment, tab: Tab) ->
     tab.type("What are you choosing?", "Dinner on Friday")
     tab.type("Options", "Sushi\nPizza")
     tab.press("Ask for advice")
-    expect(tab.page.locator(".pick-list button")).to_have_text(["1. Pizza", "2. Sushi"])
+    expect(tab.page.locator(".option-cards b")).to_have_text(["1. Pizza", "2. Sushi"])
     tab.check_layout("advice")
-    tab.press("2. Sushi")
+    tab.press("Choose Sushi")
     tab.expect_text("You chose “Sushi”")
     tab.follow("Profile")
     tab.unfold("How well it knows you")
@@ -361,5 +361,5 @@ def test_interrupted_answer_is_retried_without_duplicating_the_message(deploymen
     tab.page.route("**/chat", lambda route: route.fulfill(response=route.fetch(), body=cut), times=1)
     tab.press("Send")
     tab.press("Try again")
-    tab.expect_text("Not quite")
+    tab.expect_text("Recorded:")
     assert jo.profile("jo")["stats"]["chat_turns"] == 2

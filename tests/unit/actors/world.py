@@ -23,6 +23,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
+from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.decisions import Link, LinkedDecision, LogEntry
 from parley.events import JournalEvent
@@ -88,6 +89,7 @@ class TwinWorld:
     def __init__(self, names: dict[str, str], model: ChatModel | None = None) -> None:
         self.names = names
         self.streamed = list[str]()
+        self.steps = list[str]()
         self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
         self.clock = ManualClock(NOW)
         self.leases = VolatileLeases()
@@ -111,8 +113,12 @@ class TwinWorld:
             answerer=build_answerer(model, embedder),
         )
 
-    async def _publish(self, _: str, *pieces: str) -> None:
-        self.streamed += pieces
+    async def _publish(self, _: str, published: str) -> None:
+        token = ChatToken.model_validate_json(published)
+        if token.step:
+            self.steps.append(token.step)
+        else:
+            self.streamed.append(token.text)
 
     async def get_person(self, uid: str) -> Principal:
         return Principal(uid, self.names[uid], (), "UTC")

@@ -126,6 +126,18 @@ async def test_a_listed_room_counts_as_read_but_not_as_quoted() -> None:
     assert not answer.quoted_rooms
 
 
+async def test_the_owner_is_told_each_step() -> None:
+    world, _, workspace = set_up(*call("list_waiting"), "Nothing. [statement]")
+    workspace.list_waiting.return_value = []
+    await send(world, "I am back. What is waiting?")
+    assert world.steps == [
+        "Looking through what I know",
+        "Thinking",
+        "Checking your inbox",
+        "Learning from your message",
+    ]
+
+
 async def test_a_wish_to_propose_something_gets_the_offer_even_if_it_is_not_cited() -> None:
     world, _, workspace = set_up(*call("offer_group_question", question="A dog? [9]"), "Tap the button. [chat]")
     offered = GroupQuestion(question="A dog?")

@@ -1,0 +1,117 @@
+// A twin's finished answer: its receipts, words, choices, evidence and rating.
+
+import { post } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { formatList } from "../lib/format.js";
+import { renderMarkdown } from "../lib/markdown.js";
+import { actions, button, field, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
+import { renderGroupQuestion, renderOptionCards } from "./cards.js";
+import { renderQuotes } from "./evidence.js";
+
+/** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
+
+/** @param {string} text */
+export const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
+
+/**
+ * Receipts come first, so that a question of the twin is the last thing to read. A tool's result is part of the answer.
+ * @param {Conversation} conversation @param {Api.ChatIn} sent @param {Answer} answer
+ */
+export function renderAnswer(conversation, sent, answer) {
+  const { content, cards, links, group_question, missing_sources = [] } = answer;
+  const receipts = answer.receipts.filter(({ kind }) => kind !== "result");
+  const results = answer.receipts.filter(({ kind }) => kind === "result");
+  const words = [content, ...results.map(({ text }) => text)].join("\n\n");
+  const hasFailed = answer.kind === "unanswered";
+  /** @param {number} index */
+  const pick = (index) => conversation.send(String(index + 1));
+  const retry = () => conversation.send(sent.message, sent.tool);
+  return [
+    receipts.map(({ kind, text }) => h("p.receipt", { role: "note", "data-kind": kind }, omitChoices(text, answer))),
+    renderText(omitChoices(words, answer)),
+    cards.length > 0 ? renderOptionCards(cards, pick) : renderPickList(answer.pick_list, pick),
+    group_question && renderGroupQuestion(conversation, group_question, sent.message_id),
+    actions(links.map(({ label, fragment }) => h("a.button", { href: fragment }, `Open “${label}”`))),
+    missing_sources.length > 0 &&
+      h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
+    renderEvidence(conversation.me, sent, answer),
+    hasFailed && h(".actions.latest-only", button("Try again", retry)),
+    !hasFailed && !isAcknowledgement(answer) && renderFooter(conversation, sent.message_id, words.trim()),
+  ];
+}
+
+/** @param {Answer} answer */
+const isAcknowledgement = ({ kind, receipts }) =>
+  ["recorded", "command"].includes(kind) || receipts.some((receipt) => receipt.kind === "recorded");
+
+/**
+ * Leave out of a text what the answer's cards and buttons show.
+ * @param {string} text @param {Answer} answer
+ */
+function omitChoices(text, { cards, pick_list }) {
+  for (const card of cards) text = text.replace(`\n${card.replaces}\n`, "");
+  const lines = text.split("\n").filter((line) => !pick_list.includes(line));
+  return lines.join("\n").trim();
+}
+
+/** @param {string[]} lines @param {(index: number) => void} pick */
+const renderPickList = (lines, pick) =>
+  h(
+    ".stack.pick-list.latest-only",
+    lines.map((line, index) => button(line, () => pick(index))),
+  );
+
+/**
+ * The quotes, without those of the message just above and of rooms that have a link.
+ * @param {Session} me @param {Api.ChatIn} sent @param {Answer} answer
+ */
+function renderEvidence(me, sent, answer) {
+  const hasLinks = answer.links.length > 0;
+  const quotes = answer.evidence
+    .filter(({ quote }) => !(isAcknowledgement(answer) && sent.message.includes(quote)))
+    .filter(({ source }) => !(hasLinks && source === "result"));
+  const isFolded = hasLinks || answer.cards.length > 0 || isAcknowledgement(answer);
+  return renderQuotes(me, quotes, isFolded ? 0 : 1);
+}
+
+/** @param {Conversation} conversation @param {string} message_id @param {string} words */
+function renderFooter({ me, session }, message_id, words) {
+  /** @param {Partial<Api.RatingIn>} rating */
+  const rate = async (rating) => {
+    await post("/twin/{uid}/ratings", { uid: me.uid, body: { session_id: session, message_id, ...rating } });
+    toast("Thank you. Your twin learns from that.");
+  };
+  const copy = () => navigator.clipboard.writeText(words).then(() => toast("Copied."));
+  return h(
+    ".actions.corrections",
+    isSecureContext && quietButton("Copy", copy),
+    quietButton("Just like me", () => rate({ content: 5, voice: 5 })),
+    quietButton("Not quite", () => openRatingDialog(rate)),
+  );
+}
+
+/** @param {(rating: Partial<Api.RatingIn>) => unknown} rate */
+function openRatingDialog(rate) {
+  /** @param {string} name @param {string[]} labels */
+  const scale = (name, labels) =>
+    select(name, [["", "No opinion"], ...labels.map((label, index) => [5 - index, label])]);
+  const styles = [
+    ["", "No change"],
+    ["shorter", "Shorter"],
+    ["longer", "Longer"],
+    ["more_formal", "More formal"],
+    ["more_casual", "More casual"],
+  ];
+  openFormDialog(
+    "How was this answer?",
+    (data) => rate(Object.fromEntries([...data].filter(([, value]) => value))),
+    field("What it says", scale("content", ["Right", "Mostly right", "Half right", "Mostly wrong", "Wrong"])),
+    field(
+      "How it sounds",
+      scale("voice", ["Just like me", "Much like me", "A little like me", "Hardly like me", "Not like me"]),
+    ),
+    field("Next time", select("style_change", styles)),
+    field("I would have said", h("textarea", { name: "rewrite", rows: 2 })),
+    submitButton("Rate"),
+  );
+}

@@ -1,0 +1,66 @@
+// The cards of a chat: options that the twin advises on, and a question to put to a group.
+
+import { path, post } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
+import { renderMarkdown } from "../lib/markdown.js";
+import { actions, button, fold, quietButton, tag } from "../lib/widgets.js";
+import { askQuestion } from "../question/ask.js";
+
+const VISIBLE_GROUPS = 3;
+
+/** @param {Api.OptionCard[]} cards @param {(index: number) => void} pick */
+export const renderOptionCards = (cards, pick) =>
+  h(
+    "ol.stack.option-cards",
+    { "aria-label": "Options" },
+    cards.map((card, index) => renderOptionCard(card, index + 1, () => pick(index))),
+  );
+
+/** @param {Api.OptionCard} card @param {number} number @param {Action} choose */
+function renderOptionCard({ label, is_recommended, score, proposal, explanation, to_check }, number, choose) {
+  const fit = score === null ? "I don’t know if you like it" : `${Number(score.toFixed(1))} of 5 for you`;
+  return h(
+    "li.card.stack",
+    { class: is_recommended && "recommended", "aria-label": label },
+    h(".spread", h("b", { dir: "auto" }, `${number}. ${label}`), is_recommended && tag("My pick", "chosen")),
+    proposal && renderMarkdown(proposal),
+    explanation && h(".explanation", renderMarkdown(explanation)),
+    to_check.length > 0 && h("p.caution", `To check: ${to_check.join(" ")}`),
+    h(".spread", h("small", fit), button("Choose", choose, { class: "latest-only", "aria-label": `Choose ${label}` })),
+  );
+}
+
+/**
+ * Show every word that would leave the private chat, and a button for each group that can be asked.
+ * @param {Conversation} conversation @param {Api.GroupQuestion} offered @param {string} messageId
+ */
+export function renderGroupQuestion({ session, projects }, { project, question, options }, messageId) {
+  const groups = projects.filter(({ id, members }) => members.length > 1 && (!project || id === project));
+  const issues = options.length ? [{ name: "choice", options: options.map((label) => ({ label })) }] : [];
+  /** @param {string} group */
+  const ask = async (group) => {
+    const room = await post("/rooms", {
+      body: { project: group, question, issues, wait_for_people: true },
+      headers: { "idempotency-key": path`${session}:${messageId}` }, // Another tap finds the same room.
+    });
+    navigate(path`#/rooms/${room.room_id}`);
+  };
+  /** @param {Api.ProjectSummary} group */
+  const renderGroup = ({ id, title }) =>
+    actions(
+      button(`Ask “${title}”`, () => ask(id), { class: "primary" }),
+      quietButton("Edit first", () => askQuestion(question, id, options)),
+    );
+  const invite = () => askQuestion(question, project ?? "", options);
+  return h(
+    ".card.stack.group-question",
+    { role: "group", "aria-label": "Propose to the group" },
+    h("small", "Propose it to the group? Of this chat, they see only:"),
+    h("b", { dir: "auto" }, question),
+    h(
+      "ul",
+      options.map((label) => h("li", { dir: "auto" }, label)),
+    ),
+    groups.length ? fold(groups.map(renderGroup), VISIBLE_GROUPS) : actions(button("Ask people with a link", invite)),
+  );
+}
