@@ -278,17 +278,24 @@ class DocumentAuthorship:
         """
         person = self._upload.person
         if self._document.source != "mail":
-            return _match_full_name(authors, person), _match_short_name(authors, person, self._upload.members)
+            return _match_full_name(authors, person), self._match_likely(authors)
         if addresses := [alias for alias in person.aliases if "@" in normalize_name(alias)]:
             return _match_authors(authors, addresses), set()
 
         senders = _match_authors(authors, (person.name, *person.aliases))
         receiving = _match_authors(senders, [split_author(recipient)[-1] for recipient in self._document.addressed])
-        likely = _match_short_name(authors, person, self._upload.members)
-        namesakes = _match_given_name([*authors, *self._upload.members], person) | self._list_own_recipients()
-        if not likely and len({_simplify(name) for name in namesakes}) == 1:
-            likely = namesakes & authors
-        return receiving or senders, likely
+        return receiving or senders, self._match_likely(authors)
+
+    def _match_likely(self, authors: Set[str]) -> Set[str]:
+        """Return the one author with a short form of the uploader's name or, for a mere "Ana", with a longer one."""
+        person = self._upload.person
+        members = self._upload.members
+        if shortened := _match_short_name(authors, person, members):
+            return shortened
+
+        namesakes = _match_given_name([*authors, *members], person) | self._list_own_recipients()
+        is_one_person = len({_exact_name_key(split_author(name)[0]) for name in namesakes}) == 1
+        return namesakes & authors if is_one_person else set()
 
     def _find_writer(self) -> FileAuthors:
         """Return the one author of a continuous text: the uploader, unless a byline or metadata names another.

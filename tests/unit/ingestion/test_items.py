@@ -233,3 +233,12 @@ def test_a_title_line_is_no_listener() -> None:
     )
     version = DocumentItems(document, make_upload(), lambda _: []).build_version(items[-1], ())
     assert version.events[0].event.listeners == 1
+
+
+@pytest.mark.parametrize(
+    ("authors", "own"),
+    [(["ana_s", "ben"], {"ana_s"}), (["ana_s", "Ana Lima"], set()), (["anabel", "ben"], set())],
+)
+def test_a_given_name_matches_its_only_longer_form(authors: list[str], own: set[str]) -> None:
+    upload = make_upload().replace(person=Author(uid="ana", name="Ana"))
+    assert find_own_authors(make_chat(*authors), upload) == own
