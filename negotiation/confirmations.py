@@ -76,7 +76,8 @@ class Confirmations:
             if ballot and ballot.has_unread:
                 yield PendingCheck(kind="unread", person=person)
 
-        if self._inputs.config.unused and self._ending.winner:
+        winner = self._ending.winner
+        if self._inputs.config.unused and winner and not winner.wording:  # A proposal is written to meet them.
             yield PendingCheck(kind="unused")
         if any(check.status == "unknown" for check in context) and not self._submissions.has_confirmed_context:
             yield PendingCheck(kind="context")

@@ -70,6 +70,7 @@ class Briefing:
         now: When it writes. None stands for the time of the question.
         is_tied: The leader was drawn by lot.
         may_set_hours: A whole day leads, and it may propose hours on that day, even if it may propose nothing else.
+        unchecked: The question's requirements on the result that code cannot check.
     """
 
     proposal: RoomQuestion
@@ -82,6 +83,7 @@ class Briefing:
     now: datetime | None = None
     is_tied: bool = False
     may_set_hours: bool = False
+    unchecked: Sequence[str] = ()
 
 
 type Mediator = Callable[[Briefing], Awaitable[DraftRecord]]
@@ -115,6 +117,7 @@ def brief_mediator(
         now=history.last.occurred_at if history.last else None,
         is_tied=count.result.outcome == "tied",
         may_set_hours=_may_set_hours(history, count),
+        unchecked=history.get_config(history.current).unused,
     )
 
 

@@ -107,6 +107,7 @@ def _present(briefing: Briefing) -> dict[str, object]:
         "most_hours": {proposal.get_name(person): hours for person, hours in proposal.hours.items()},
         "budgets": {issue.name: issue.budget for issue in proposal.lists if issue.budget is not None},
         "rules": proposal.rules.model_dump(exclude_defaults=True),
+        "unchecked_requirements": briefing.unchecked,
         "debate": dict(enumerate(proposal.list_heard(), 1)),
         "in_confidence": {proposal.get_name(person): note for person, note in briefing.notes.items()},
         "unsent_positions": {proposal.get_name(person): text for person, text in briefing.unsent.items()},

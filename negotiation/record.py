@@ -428,7 +428,7 @@ class _Writer:
         if sealed.is_reading and not self._is_open:
             yield "A twin was still reading its person's files or messages when the room closed."
         for reason, sentence in _PENDING.items():
-            if self.headline and reason in ("limit", "unread"):
+            if self.headline and reason in ("limit", "unread", "unused"):
                 continue
             if people := [check.person or "somebody" for check in result.pending if check.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)

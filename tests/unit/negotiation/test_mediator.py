@@ -237,3 +237,12 @@ async def test_a_decision_names_a_ruled_out_dish_only_under_a_label_that_was_che
     room = Outing(text, issues=[issue("place", "lake", "pizza")])
     room.cara.rules_out = frozenset({"pizza"})
     assert (await room.run()).winner.label == winner
+
+
+@pytest.mark.parametrize(("answer", "is_provisional"), [(PROPOSAL, False), (EXPLANATION, True)])
+async def test_it_answers_for_a_requirement_that_code_cannot_check(answer: dict, is_provisional: bool) -> None:
+    room = Outing(answer | {"headline": HEADLINE}, question="Lake or hill? Our budget is €30.")
+    result = await room.run()
+    assert room.read[0]["unchecked_requirements"] == ["Our budget is €30"]
+    assert result.provisional == is_provisional
+    assert "Not taken into account" not in await room.record()
