@@ -118,7 +118,7 @@ class CastVote(RoomCommand):
 
 @dataclass(frozen=True)
 class Agree(RoomCommand):
-    """A participant's own yes to the option with this ID. It is refused unless that leads."""
+    """A participant's own yes to the option with this `result_id`. It is refused unless that leads."""
 
     person: str
     option: str

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from negotiation.ballots import build_ballot_paper, find_twin_ratings
 from negotiation.commands import RoomInput
+from negotiation.outcomes.responses import find_leader
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
@@ -18,8 +19,8 @@ def find_lesson(history: RoomHistory, given: RoomInput) -> Lesson | None:
     match given.submission:
         case Vote() | CandidateAnswer() as vote:
             return _describe_vote(history, vote, given.paper or build_ballot_paper(history), given.why)
-        case Agreed(person=person, option=option):
-            return _describe_agreement(history, person, history.get_option(option, history.current))
+        case Agreed(person=person) if leader := find_leader(history):
+            return _describe_agreement(history, person, leader)
         case IssuesReviewed() as review:
             return _find_new_goals(history, review)
         case _:

@@ -186,7 +186,7 @@ def _check_agreement(history: RoomHistory, agreement: Agreed) -> None:
     leader = find_leader(history)
     if leader is None:
         raise RequestError("Nothing leads at the moment.", 409, "Vote on your ballot.")
-    if leader.id != agreement.option:
+    if leader.result_id != agreement.option:
         raise RequestError("Something else leads by now.", 409, "Read the room again, then agree or object.")
 
 

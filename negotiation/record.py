@@ -668,8 +668,7 @@ def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> s
     if history.status == "open":
         return f"The room was reopened. Its earlier result holds until it closes again: {label}."
 
-    earlier_dates = [choice.dates for choice in before.choices]
-    if winner and winner.id == before.id and [choice.dates for choice in winner.choices] == earlier_dates:
+    if winner and winner.is_same_result(before):
         return ""
     return f"The room was counted again. This replaces its earlier result: {label}."
 

@@ -331,6 +331,7 @@ class Visibility:
             round=record.number,
             outcome=result.outcome,
             winner=winner,
+            id=winner.result_id if winner else None,
             tally=tally,
             turnout=result.turnout,
             provisional=result.provisional,

@@ -178,7 +178,7 @@ class Choice(Value):
     """The candidates chosen for one issue. Most kinds of issue choose exactly one.
 
     Attributes:
-        dates: The days within which a task is done. They are no part of an option's ID.
+        dates: The days within which a task is done. They are part of an option's `result_id`, and not of its `id`.
     """
 
     issue: str
@@ -228,10 +228,18 @@ class Option(Value):
             choices.append(choice.replace(candidates=candidates))
         return self.replace(choices=choices)
 
+    @property
+    def result_id(self) -> str:
+        """What an agreement names: its `id` or, if it has dated tasks, a hash of that and the dates.
+
+        The tasks' names are left out, because an erasure may rewrite them.
+        """
+        dates = [f"{choice.dates.start}/{choice.dates.end}" for choice in self.choices if choice.dates]
+        return derive_id("result", self.id, *dates).hex if dates else self.id
+
     def is_same_result(self, other: "Option") -> bool:
         """Return whether both have the same choices and wording, and the same dates for their tasks."""
-        dates = {choice.issue: choice.dates for choice in other.choices}
-        return self.id == other.id and all(choice.dates == dates.get(choice.issue) for choice in self.choices)
+        return self.result_id == other.result_id
 
 
 def derive_option_id(choices: Iterable[Choice]) -> str:

@@ -198,7 +198,7 @@ class ConsentLog:
     Attributes:
         options: Everything that was ever put to the vote, by ID.
         ballots: By person, each ballot of their twin with the version that it is about, oldest first.
-        agreed: By the journal ID of an agreement, its option with the dates that its tasks had then.
+        agreed: By the journal ID of an agreement, its option.
     """
 
     def __init__(self) -> None:
@@ -211,7 +211,7 @@ class ConsentLog:
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
         self._rated: set[Target] = set()
         self._offered: frozenset[Target] = frozenset()  # as of the latest result
-        self._winners: dict[str, tuple[int, Option]] = {}  # by ID, as each last led, with the version of the issues
+        self._winners: dict[str, tuple[int, Option]] = {}  # by `result_id`, with the version of the issues
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
         self._doubts: defaultdict[str, list[dict[Target, tuple[str, ...]]]] = defaultdict(list)  # like `ballots`
@@ -238,7 +238,7 @@ class ConsentLog:
             case ResultReached(result=result):
                 self._offered = frozenset(self._rated)
                 if result.winner:
-                    self._winners[result.winner.id] = self._counted_version, result.winner
+                    self._winners[result.winner.result_id] = self._counted_version, result.winner
                 for question in result.questions:
                     findings = self._findings[question.person]
                     basis = _Basis(self._counted_version, findings, stored.recorded_at, is_question=True)

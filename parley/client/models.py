@@ -2009,10 +2009,11 @@ class PublicRating(Model):
 class PublicResult(Model):
     """The result of one round, as typed values. The record has it in words.
 
-    Attributes:     provisional: The winner may be impossible for somebody. `pending` says why, and never whose
-    doubt it is.     best_guess: Plausible errors in the twins' guesses would change the winner.     questions:
-    What the round asked the reader.     ruled_out: The labels of what is not possible for somebody.
-    best_attended: If no time suits everybody, what the organiser may accept. The winner is then `accepted`.
+    Attributes:     id: What an agreement names: the winner, with the dates of its tasks. None without a winner.
+    provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
+    best_guess: Plausible errors in the twins' guesses would change the winner.     questions: What the round
+    asked the reader.     ruled_out: The labels of what is not possible for somebody.     best_attended: If no
+    time suits everybody, what the organiser may accept. The winner is then `accepted`.
     """
 
     round: int
@@ -2031,6 +2032,7 @@ class PublicResult(Model):
     ]
     winner: parley.options.Option | None
     tally: PublicTally
+    id: str | None
     turnout: parley.rooms.outcomes.Turnout | None
     provisional: bool
     best_guess: bool

@@ -315,6 +315,7 @@ class PublicResult(Public):
     """The result of one round, as typed values. The record has it in words.
 
     Attributes:
+        id: What an agreement names: the winner, with the dates of its tasks. None without a winner.
         provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
         best_guess: Plausible errors in the twins' guesses would change the winner.
         questions: What the round asked the reader.
@@ -326,6 +327,7 @@ class PublicResult(Public):
     outcome: Outcome
     winner: Option | None
     tally: PublicTally
+    id: str | None = None
     turnout: Turnout | None = None
     provisional: bool = False
     best_guess: bool = False

@@ -67,7 +67,7 @@ class Agreed(Value):
     """A person's own yes to what leads. It leaves the other options to their twin, and lifts no veto or doubt.
 
     Attributes:
-        option: The ID of the leading option that they saw.
+        option: The `result_id` of the leading option that they saw.
     """
 
     kind: Literal["agree"] = "agree"

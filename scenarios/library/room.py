@@ -138,9 +138,9 @@ class Room:
         """Say the person's own yes to what leads. It is refused if a twin has learnt something that changes that."""
         uid = self._get_uid(twin)
         result = run_blocking(self._host.view()).build_state().result
-        if result is None or result.winner is None:
+        if result is None or result.id is None:
             raise ValueError("Nothing leads yet. Use `room.vote`, or see `room.list_questions`.")
-        self._submit(Agree(uid, result.winner.id))
+        self._submit(Agree(uid, result.id))
 
     def vote(self, twin: Twin, choice: str | Mapping[str, float], *, why: str = "") -> None:
         """Cast the person's own vote, in place of their twin's ratings and of any earlier vote.

@@ -173,7 +173,7 @@ def decide(
 def agree(
     person: Person,
     room_id: Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")],
-    option: Annotated[str | None, Option(help="The ID of what they saw lead. Default: show it, and ask.")] = None,
+    option: Annotated[str | None, Option(help="The `result.id` that they saw. Default: show it, and ask.")] = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -188,13 +188,13 @@ def agree(
 def _confirm_leader(room: "models.RoomState") -> str:
     """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
     result = room.result
-    if room.status != "open" or result is None or result.winner is None or result.outcome == "tied":
+    if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
         raise ValueError(f"There is nothing to agree to. {room.record.headline}")
 
     for line in _describe_room(room):
         print(build_text(line), file=sys.stderr)
     confirm("Do you agree?", abort=True, err=True)
-    return result.winner.id
+    return result.id
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:

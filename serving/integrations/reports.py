@@ -72,7 +72,7 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
 
     if ballot and state.status == "open":
         report["your_response"] = "asked again" if state.you.is_asked_again else state.you.response
-        report["winner_id"] = state.result.winner.id if state.result and state.result.winner else None
+        report["winner_id"] = state.result.id if state.result else None
     if state.review:
         review = state.review
         report["plan"] = {"version": review.version, "status": review.status, "findings": list(review.report)}

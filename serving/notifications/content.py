@@ -118,7 +118,7 @@ def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | No
         title=record.title,
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",
-        proposal=NotifiedProposal(option=leader.id, details=_list_details(record)),
+        proposal=NotifiedProposal(option=leader.result_id, details=_list_details(record)),
     )
 
 

@@ -49,7 +49,7 @@ class AgreementIn(Schema):
     """What a person agrees to."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"option": "5d41402abc4b2a76b9719d911017c592"}]})
-    option: str = Field(max_length=128, description="The ID of the leading option that you saw: `result.winner.id`.")
+    option: str = Field(max_length=128, description="What you saw lead: the room's `result.id`.")
 
 
 @route("PUT /rooms/{id}/agreements/{uid}", status=202, errors=[404, 409], core=True)

@@ -44,10 +44,9 @@ export function renderForYou(lines) {
 /** @param {Room} state @param {Action} onObject */
 export function renderResponse(state, onObject) {
   const { room_id, me, response } = state;
-  const leader = findLeader(state);
-  if (!leader) return null;
+  if (!findLeader(state)) return null;
 
-  const sendAgreement = () => agree(room_id, me.uid, leader.id).finally(announceChange);
+  const sendAgreement = () => agree(room_id, me.uid, state.result.id).finally(announceChange);
   if (response !== "none") {
     const mayAgree = response !== "agreed" && isProposed(state);
     return actions(

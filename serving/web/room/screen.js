@@ -146,7 +146,7 @@ function createSharedParts(remove, onObject) {
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
     redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
-    const answer = [findLeader(state)?.id, state.response, state.is_asked_again, state.first_step];
+    const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
     redraw(parts.response, answer, () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));

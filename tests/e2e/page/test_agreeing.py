@@ -81,5 +81,5 @@ def test_a_notice_names_the_task_and_takes_the_agreement(server: RunningServer, 
     tab.press("Agree", card)
     expect(card).to_have_count(0)
 
-    client.api.agree(room["room_id"], gil, option=room["result"]["winner"]["id"])
+    client.api.agree(room["room_id"], gil, option=room["result"]["id"])
     assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("decided"), "Fay is told the decision")

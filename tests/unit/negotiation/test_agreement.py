@@ -92,10 +92,23 @@ async def test_a_split_of_tasks_waits_for_everybody_and_is_firm_once_they_agree(
     room = await group.decide(question="Who does what?", issues=tasks, period=TWO_WEEKS, expected=2)
     split = (await group.read(room, "ben")).result.winner
     for person in group.twins:
-        result = await group.submit(room, Agreed(person=person, option=split.id), reopen=False)
+        result = await group.submit(room, Agreed(person=person, option=split.result_id), reopen=False)
     assert (await group.get_history(room)).closed_by == "answered"
     assert result.winner == split
     assert result.is_firm
+
+
+async def test_an_agreement_to_a_split_whose_dates_have_moved_is_refused() -> None:
+    group = await Group.create(ana="I am good at backend work.", ben="")
+    tasks = [task("backend", 8, "ana"), task("logo", 8, "ben", after=["backend"])]
+    room = await group.decide(question="Who does what?", issues=tasks, period=TWO_WEEKS, expected=2)
+    seen = (await group.read(room, "ben")).result
+
+    await group.world.upload("ana", "hours.md", "I can work at most 5 hours a week.")
+    moved = await group.submit(room, ProfileChanged(person="ana"))
+    assert moved.winner.id == seen.winner.id
+    with pytest.raises(RequestError, match="Something else leads"):
+        await group.submit(room, Agreed(person="ben", option=seen.id), reopen=False)
 
 
 async def test_agreements_of_people_with_empty_twins_outweigh_a_refusal() -> None:
