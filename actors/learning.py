@@ -1,6 +1,6 @@
 """Builds the journal events by which a twin learns from its person's votes and choices."""
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import get_args
 
@@ -10,7 +10,7 @@ from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.options import Candidate, Option
+from parley.options import Candidate
 from parley.ports import Clock
 from parley.profile.answers import record_answer
 from parley.profile.decisions import NOT_CHOSEN_SCORE, OwnChoice
@@ -92,7 +92,7 @@ class ChoiceLearner:
 
         events: list[NewEvent] = []
         for issue in proposal.issues:
-            scores = _score_candidates(submission, issue, lesson.options)
+            scores = _score_candidates(submission, issue, lesson)
             if not scores:
                 continue
 
@@ -168,11 +168,10 @@ class ChoiceLearner:
         """Build retractions for the issues that the vote `before` scored and its replacement omits."""
         submission = lesson.given
         proposal = lesson.proposal
-        options = lesson.options
         omitted = {
             f"{room_address(proposal.room)}#{issue.name}"
             for issue in proposal.issues
-            if _score_candidates(before, issue, options) and not _score_candidates(submission, issue, options)
+            if _score_candidates(before, issue, lesson) and not _score_candidates(submission, issue, lesson)
         }
 
         events: list[NewEvent] = []
@@ -219,28 +218,29 @@ class ChoiceLearner:
         )
 
 
-def _score_candidates(
-    submission: Vote | CandidateAnswer, issue: Issue, options: Sequence[Option]
-) -> dict[Candidate, float]:
+def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue, lesson: VoteLesson) -> dict[Candidate, float]:
     """Return the scores that a vote or answer gives to an issue's candidates, omitting those on which it is silent.
 
     A candidate gets the score of its own mark, or else of the best scored option that contains it. Failing both, it
     gets `NOT_CHOSEN_SCORE` if the issue takes one candidate and another was chosen.
 
-    The mediator's own candidates are left out, because a withdrawal could not take them from other people's twins.
+    The mediator's own candidates are left out until they are adopted, because a withdrawal could not take them from
+    other people's twins.
     """
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
 
     by_option = submission.scores if isinstance(submission, Vote) else {}
-    scored_options = [option for option in options if option.id in by_option]
+    scored_options = [option for option in lesson.options if option.id in by_option]
     for option in sorted(scored_options, key=lambda option: by_option[option.id]):
         for choice in option.choices:
             if choice.issue == issue.name:
                 scores |= {candidate.id: by_option[option.id] for candidate in choice.candidates}
 
     scores |= {mark.candidate: mark.score for mark in marks}
-    listed = [candidate for candidate in issue.candidates if not candidate.is_mediated]
-    candidates = (*listed, *submission.proposed.get(issue.name, ()))
+    lasting = [
+        candidate for candidate in issue.candidates if not candidate.is_mediated or candidate.id in lesson.adopted
+    ]
+    candidates = (*lasting, *submission.proposed.get(issue.name, ()))
     return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}

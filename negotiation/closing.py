@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Collection
 from negotiation.comments import find_next_pass
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, book_result
+from negotiation.lessons import list_closing_lessons
 from negotiation.lifecycle import find_close_reason, list_lasting_questions
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
@@ -17,6 +18,7 @@ from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEven
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
+from parley.ports import Learner
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.results import Result
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PassRequested
@@ -29,11 +31,16 @@ _OUTAGE_POLL_S = 30.0
 
 
 async def commit_result(
-    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None
+    journal: RoomJournal,
+    result: Result,
+    members: Collection[str],
+    count: Count | None = None,
+    learner: Learner | None = None,
 ) -> None:
     """Write a round's result with the room's summary, after what has changed in its `count`.
 
-    One that closes the room commits together with the bookings and memories of `members`.
+    One that closes the room commits together with the bookings and memories of `members`, and with what the
+    `learner` has their twins learn.
 
     Raises:
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
@@ -51,10 +58,13 @@ async def commit_result(
         return
 
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
+    closing = ResultReached(round=record.number, result=final, closed_by=closed_by, checked_version=history.version)
     related = book_result(history, final, members)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
-    closing = ResultReached(round=record.number, result=final, closed_by=closed_by, checked_version=history.version)
+    if learner:
+        for lesson in list_closing_lessons(history, final.winner, members):
+            related += await learner.build_events(lesson)
 
     try:
         await journal.write(add_summary(closing, history, now), related=related)
@@ -62,7 +72,7 @@ async def commit_result(
         await journal.catch_up()
         if history.has_new_submissions:
             raise RoundSuperseded from conflict
-        await commit_result(journal, result, members)
+        await commit_result(journal, result, members, learner=learner)
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict

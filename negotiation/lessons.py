@@ -1,9 +1,9 @@
 """Finds what twins should learn from a room's input. `actors/learning.py` turns that into their events."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from negotiation.ballots import build_ballot_paper, find_twin_ratings
-from negotiation.commands import RoomInput
 from negotiation.outcomes.responses import find_leader
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
@@ -11,20 +11,49 @@ from negotiation.state import RoomHistory
 from parley.options import Option
 from parley.rooms.lessons import GoalLesson, Lesson, VoteLesson
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Agreed, CandidateAnswer, IssuesReviewed, Mark, Vote
+from parley.rooms.submissions import Agreed, CandidateAnswer, IssuesReviewed, Mark, Submission, Vote
 
 
-def find_lesson(history: RoomHistory, given: RoomInput) -> Lesson | None:
-    """Return what twins should learn from input that a room is about to store, if anything."""
-    match given.submission:
+def find_lesson(history: RoomHistory, submission: Submission, paper: BallotPaper | None, why: str) -> Lesson | None:
+    """Return what twins should learn from input that a room is about to store, if anything.
+
+    Args:
+        paper: The issues and options that it refers to. By default, the current ones.
+        why: The person's reason.
+    """
+    match submission:
         case Vote() | CandidateAnswer() as vote:
-            return _describe_vote(history, vote, given.paper or build_ballot_paper(history), given.why)
+            return _describe_vote(history, vote, paper or build_ballot_paper(history), why)
         case Agreed(person=person) if leader := find_leader(history):
-            return _describe_agreement(history, person, leader)
+            return _describe_agreement(history, person, leader, history.build_proposal(history.last_count))
         case IssuesReviewed() as review:
             return _find_new_goals(history, review)
         case _:
             return None
+
+
+def list_closing_lessons(history: RoomHistory, winner: Option | None, members: Collection[str]) -> list[VoteLesson]:
+    """Return the agreements of `members` again, if the room is about to adopt candidates that the mediator wrote."""
+    if winner is None:
+        return []
+    adopted = _collect_adopted(history)
+    invented = {candidate.id for choice in winner.choices for candidate in choice.candidates if candidate.is_invented}
+    if invented <= adopted:
+        return []
+
+    proposal = history.build_proposal(history.current)
+    lessons = []
+    for person in members:
+        if OwnVote(person, history.get_submissions()).find_agreement(winner):
+            lesson = _describe_agreement(history, person, winner, proposal)
+            lessons.append(replace(lesson, adopted=adopted | invented))
+    return lessons
+
+
+def _collect_adopted(history: RoomHistory) -> set[str]:
+    """Return the IDs of the candidates with which the room has ever closed."""
+    winners = [closing.result.winner for closing in history.closings if closing.result]
+    return {id for winner in winners if winner for _, id in winner.with_listed_ids().parts}
 
 
 def _describe_vote(
@@ -32,8 +61,10 @@ def _describe_vote(
 ) -> VoteLesson | None:
     """Put a vote or answer beside the twin's ballot and what it replaces. None for a card on options since edited."""
     person = given.person
-    proposal = history.get_config().proposal.replace(issues=paper.issues)
-    lesson = VoteLesson(given, proposal, paper.options, find_twin_ratings(history, person), why)
+    proposal = history.get_config().proposal.with_issues(paper.issues)
+    lesson = VoteLesson(
+        given, proposal, paper.options, find_twin_ratings(history, person), _collect_adopted(history), why
+    )
     if isinstance(given, CandidateAnswer):
         ballots = [count.ballots[person] for count in history.rounds if person in count.ballots]
         return replace(lesson, objections=[objection for ballot in ballots for objection in ballot.objections])
@@ -57,9 +88,8 @@ def _describe_vote(
     return replace(lesson, replaced=last.replace(marks=[*marks, *agreed]))
 
 
-def _describe_agreement(history: RoomHistory, person: str, option: Option) -> VoteLesson:
+def _describe_agreement(history: RoomHistory, person: str, option: Option, proposal: RoomQuestion) -> VoteLesson:
     """Present an agreement as a yes to its parts, which adds to the person's vote and says nothing of the rivals."""
-    proposal = history.build_proposal(history.last_count)
     agreed = _mark_parts(option, person, proposal)
     issues = {mark.issue for mark in agreed}
     own = OwnVote(person, history.get_submissions())
@@ -69,13 +99,15 @@ def _describe_agreement(history: RoomHistory, person: str, option: Option) -> Vo
     vote = Vote(person=person, marks=(*standing, *agreed))
     replaced = Vote(person=person, marks=[mark for mark in earlier if mark.issue in issues])
     expected = find_twin_ratings(history, person)
-    return VoteLesson(vote, proposal, (), expected, replaced=replaced, is_agreement=not standing)
+    return VoteLesson(
+        vote, proposal, (), expected, _collect_adopted(history), replaced=replaced, is_agreement=not standing
+    )
 
 
 def _mark_parts(option: Option, person: str, proposal: RoomQuestion) -> list[Mark]:
     """Return a yes to each part of an option, except for other people's tasks."""
     tasks = {task.name for task in proposal.tasks}
-    parts = [(issue, id) for issue, id in sorted(option.parts) if issue not in tasks or id == person]
+    parts = [(issue, id) for issue, id in sorted(option.with_listed_ids().parts) if issue not in tasks or id == person]
     return [Mark(issue=issue, candidate=id, says="scored") for issue, id in parts]
 
 

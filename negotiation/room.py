@@ -22,7 +22,7 @@ from negotiation.turns import Chat, Turn
 from parley.errors import RequestError
 from parley.events.room import PassStarted, RoomSummarised
 from parley.llm.cause import limit_llm_time
-from parley.ports import Participant
+from parley.ports import Learner, Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message
 from parley.rooms.results import Result
@@ -46,6 +46,7 @@ class Room:
         chat: Orders the turns of a debate. By default, an AutoGen team does.
         mediator: Writes the decision and its record. Without one, the count decides and code writes the record.
         project: Supplies the project's current context and its earlier rooms.
+        learner: Lets twins learn an agreement to the mediator's own option, once the room adopts that.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
@@ -60,6 +61,7 @@ class Room:
         mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
+        learner: Learner | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
@@ -71,6 +73,7 @@ class Room:
         self._chat = chat
         self._mediator = mediator
         self._context = RoundContext(journal, project)
+        self._learner = learner
         self._load_twins = load_twins
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available
@@ -192,7 +195,7 @@ class Room:
 
         await self._context.advise_on_plan(count)
         async with self._context.check_decisions(count.result):
-            await commit_result(self._journal, count.result, self._participants, count)
+            await commit_result(self._journal, count.result, self._participants, count, self._learner)
 
     async def _prepare_closing(self, twins: Panel, chair: Chair) -> Count:
         """Return the final count before closing, from fresh ballots, so that every hard limit is checked once more.

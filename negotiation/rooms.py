@@ -231,7 +231,7 @@ class Rooms:
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""
-        if self._learner and (lesson := find_lesson(history, given)):
+        if self._learner and (lesson := find_lesson(history, given.submission, given.paper, given.why)):
             return await self._learner.build_events(lesson)
         return []
 

@@ -1,6 +1,6 @@
 """What a room passes on for twins to learn from. None of it is stored as it is."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from parley.options import Goal, Option
@@ -17,6 +17,7 @@ class VoteLesson:
         proposal: The room's question, with the issues and their candidates.
         options: The complete answers on the ballot. They map the option IDs in a vote's `scores` to candidates.
         expected: The ratings on the twin's ballot, by issue name and candidate ID. Empty if it has cast none.
+        adopted: The IDs of the candidates with which the room has closed. Nobody can withdraw those.
         why: The person's reason.
         replaced: Their earlier vote, which this one ends.
         objections: Those that their twin has raised against the items of a plan.
@@ -27,6 +28,7 @@ class VoteLesson:
     proposal: RoomQuestion
     options: Sequence[Option]
     expected: Mapping[tuple[str, str], Rating]
+    adopted: Collection[str]
     why: str = ""
     replaced: Vote | None = None
     objections: Sequence[Objection] = ()

@@ -58,9 +58,9 @@ class VolatileRoomHost:
 
         self._leases = VolatileLeases()
         self._journal = VolatileJournal(settings.clock, self._leases)
-        learner = build_learner(self._journal, twins)
+        self._learner = build_learner(self._journal, twins)
         self._rooms = Rooms(
-            self._journal, _InputClock(twins), learner=learner, find_pasted=partial(_find_pasted, twins)
+            self._journal, _InputClock(twins), learner=self._learner, find_pasted=partial(_find_pasted, twins)
         )
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
@@ -163,7 +163,7 @@ class VolatileRoomHost:
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         with cache_responses(self._id, self._responses):
-            await Room(config, participants, journal, mediator=build_mediator(self._model)).run()
+            await Room(config, participants, journal, mediator=build_mediator(self._model), learner=self._learner).run()
 
 
 async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:

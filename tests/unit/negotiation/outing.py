@@ -39,13 +39,13 @@ class Outing(RoomHarness):
             raise answer
         return json.dumps(answer)
 
-    async def run(self, *submissions: Submission) -> Result:
+    async def run(self, *submissions: Submission, **parts: Any) -> Result:
         for twin in self.twins:
             twin.asked.clear()
         for submission in submissions:
             await self.submit(submission, reopen=False)
         return await self.room(
-            *self.twins, chat=self.chat, mediator=build_mediator(self if self.answers else None)
+            *self.twins, chat=self.chat, mediator=build_mediator(self if self.answers else None), **parts
         ).run()
 
     async def record(self) -> str:

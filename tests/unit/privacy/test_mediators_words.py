@@ -9,8 +9,10 @@ from negotiation.commands import Agree
 from negotiation.rooms import Rooms
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
+from parley.events.twin import ChoiceMade
 from parley.identity import twin_address
-from parley.rooms.submissions import PassRequested
+from parley.journal import select_events
+from parley.rooms.submissions import Agreed, CloseRequested, PassRequested
 from serving.chat_workspace import ChatWorkspace
 from serving.room_index import ListedRoom
 from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
@@ -64,3 +66,16 @@ async def test_agreeing_to_a_proposal_ends_an_earlier_agreement_and_stores_none_
     choice, retraction = await room.journal.read_all(twin_address("ana"))
     assert choice.event.decision.best.label == "lake"
     assert retraction.event.ids == (str(choice.id),)
+
+
+async def test_a_twin_learns_an_agreement_to_the_mediators_option_once_that_is_adopted() -> None:
+    room = Outing(PROPOSAL, wait_for_people=True)
+    learner = ChoiceLearner(room.journal, room.clock, AsyncMock(return_value=room.clock.now()), lambda text: False)
+    lido = (await room.run()).winner
+    await room.run(Agreed(person="ana", option=lido.id), learner=learner)
+    assert await room.journal.read_all(twin_address("ana")) == []
+
+    await room.run(CloseRequested(), learner=learner)
+    [choice] = select_events(await room.journal.read_all(twin_address("ana")), ChoiceMade)
+    assert choice.decision.description.startswith('I agreed to "Lido"')
+    assert select_events(await room.journal.read_all(twin_address("ben")), ChoiceMade) == []
