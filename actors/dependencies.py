@@ -1,6 +1,6 @@
 """The stores and services that the composition root provides to a twin."""
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
@@ -21,7 +21,7 @@ from parley.profile.extraction import PreferenceExtractor
 from parley.profile.matching import OptionMatcher
 from parley.profile.unread import ReadingStatus
 from parley.records import Fence
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
 
 Publish = Callable[[str, str], Awaitable[object]]
@@ -116,6 +116,13 @@ class PeopleLookup(Protocol):
         """Return the IDs of the projects that the person is a member of."""
 
 
+class TwinRooms(Protocol):
+    """What a twin needs of `negotiation.rooms.Rooms`."""
+
+    async def withdraw(self, withdrawals: Mapping[str, Withdrawal], cause: NewEvent, fence: Fence | None) -> None:
+        """Take words out of rooms, given by ID, in one transaction with the twin's own event, the `cause`."""
+
+
 class RequestReader(Protocol):
     """Reads a request for advice, which comes as a question with one issue."""
 
@@ -140,6 +147,7 @@ class TwinDependencies:
     graph: FactGraph
     embedder: Embedder
     people: PeopleLookup
+    rooms: TwinRooms
     clock: Clock
     publish: Publish
     extractor: PreferenceExtractor

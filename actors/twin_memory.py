@@ -12,7 +12,7 @@ from actors.chat.retrieval import Retrieval
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import plan_inherited_secrets
-from actors.profile.disclosure import build_withdrawal_events, find_restricted, fingerprint_restricted
+from actors.profile.disclosure import find_restricted, fingerprint_restricted, plan_withdrawals
 from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
     build_profile_memory,
@@ -28,7 +28,7 @@ from graph.ontology import twin
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided, ExtractionFinished
-from parley.identity import new_transaction, person_group, twin_address
+from parley.identity import derive_id, new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.ports import ChatModel
@@ -237,11 +237,11 @@ class TwinMemory:
         if not restricted.allowed:
             return
 
-        journal = self._dependencies.journal
-        disclosures = await journal.read_disclosures(self._stream, list(restricted.allowed))
-        events = build_withdrawal_events(self.fold, restricted, disclosures, self._dependencies.clock.now())
-        events = [new for new in events if await journal.head(new.stream)]  # A room may be deleted.
-        await journal.append(events, new_transaction(), fence=self.fence)
+        person = self.fold.person
+        disclosures = await self._dependencies.journal.read_disclosures(self._stream, list(restricted.allowed))
+        key = f"withdrawal:{derive_id('withdrawal', person, project, self.fold.position).hex}"
+        cause = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=restricted)
+        await self._dependencies.rooms.withdraw(plan_withdrawals(person, restricted, disclosures), cause, self.fence)
         await self.catch_up()
 
     def _list_posts_to_check(self, project: str, withheld: frozenset[str]) -> list[str]:

@@ -1,6 +1,7 @@
 """Gives a room's input its idempotency key, recognises a retry, and limits how much a person can submit."""
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
@@ -10,8 +11,8 @@ from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import RequestError
-from parley.events.room import ActionRecorded, SupersessionConfirmed
-from parley.identity import derive_id
+from parley.events.room import ActionRecorded, Submitted, SupersessionConfirmed
+from parley.identity import derive_id, room_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
 from parley.rooms.debate import Message, Withdrawal
@@ -57,6 +58,15 @@ def build_input_events(
     if isinstance(submission, Message | NoteCorrected | Withdrawal):
         return build_comment_events(history, submission, clock, reopen=reopen)
     return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
+
+
+def build_withdrawal(room: str, withdrawal: Withdrawal, key: str, at: datetime) -> NewEvent:
+    """Build the event by which a twin or an erasure takes words out of the room with this ID.
+
+    Every state of a room admits it. So it needs no reading and no retry, and reaches even a room with an invalid event.
+    """
+    event = Submitted(submission=withdrawal)
+    return NewEvent(stream=room_address(room), key=f"submission:{key}", occurred_at=at, event=event)
 
 
 def _derive_key(history: RoomHistory, submission: Submission) -> str:

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
-from negotiation.admission import FollowUpEvent, build_follow_up, build_input_events, find_original
+from negotiation.admission import FollowUpEvent, build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, RoomInput, TakeSeat, read_command
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lessons import find_lesson
@@ -28,7 +28,9 @@ from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Clock, Learner, LockingJournal
 from parley.posts import build_question_events
+from parley.records import Fence
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Submission
 
 log = logging.getLogger(__name__)
@@ -143,6 +145,18 @@ class Rooms:
             if room_address(room) in changed:
                 await self._start(room)
         return stored
+
+    async def withdraw(self, withdrawals: Mapping[str, Withdrawal], cause: NewEvent, fence: Fence | None) -> None:
+        """Take a twin's words out of rooms, given by ID, in one transaction with the twin's own event, the `cause`.
+
+        Raises:
+            Fenced: The twin has lost its lease, for example to an erasure. Nothing is stored.
+        """
+        rooms = [room for room in withdrawals if await self._journal.head(room_address(room))]  # Some may be deleted.
+        events = [build_withdrawal(room, withdrawals[room], cause.key, cause.occurred_at) for room in rooms]
+        await self._journal.append([cause, *events], new_transaction(), fence=fence)
+        for room in rooms:
+            await self._start(room)
 
     async def view(self, room: str, reader: Reader | None = None, *, with_past: bool = False) -> RoomView:
         """Return a room as a reader may see it. It calls no twin. Raises RequestError (404).

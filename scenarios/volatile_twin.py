@@ -32,6 +32,7 @@ from ingestion.extraction.privacy import is_private
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
 from negotiation.advice import AdviceReader
+from negotiation.rooms import Rooms
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError
@@ -162,6 +163,7 @@ class VolatileTwin:
             graph=graph or discard,
             embedder=embedder,
             people=cast(Any, self),
+            rooms=Rooms(self.journal, clock),
             clock=clock,
             publish=discard.publish,
             extractor=self._extractor,

@@ -20,6 +20,7 @@ from actors.twin_actor import TwinInActor
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
 from negotiation.advice import AdviceReader
+from negotiation.rooms import Rooms
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
@@ -126,6 +127,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         graph=stores.graph,
         embedder=stores.embedder,
         people=adapters.registry,
+        rooms=Rooms(adapters.journal, adapters.clock),
         publish=adapters.streams.publish,
         request_reader=AdviceReader(adapters.model),
         find_decisions=adapters.decisions.find_for_chat,

@@ -8,7 +8,6 @@ restricting, and a crash only delays them. An entry that a newer statement has m
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
 from functools import cache, cached_property
 
 from pydantic import Field
@@ -19,10 +18,8 @@ from actors.profile.selection import select_for_project, select_for_question
 from actors.profile.sources import ReleaseChoice
 from actors.profile.told import Told
 from parley.events.imports import NEVER
-from parley.events.room import Submitted
 from parley.events.twin import Disclosed, DisclosureWithdrawn
-from parley.identity import derive_id, room_address, twin_address
-from parley.journal import NewEvent, StoredEvent, select_events
+from parley.journal import StoredEvent, select_events
 from parley.profile.base import Audience
 from parley.profile.caching import cache_per_profile
 from parley.profile.claims import identify_claim, list_outdated, list_standing
@@ -338,13 +335,10 @@ def find_restricted(
     return DisclosureWithdrawn(project=project, allowed=narrowed)
 
 
-def build_withdrawal_events(
-    fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent], at: datetime
-) -> list[NewEvent]:
-    """Build the events that take `lost` entries and posts back: the twin's, then one for each room that has any.
-
-    The earlier `disclosures` tell which rooms those are. The events must be appended together.
-    """
+def plan_withdrawals(
+    person: str, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent]
+) -> dict[str, Withdrawal]:
+    """Return, by room ID, the withdrawal of the `lost` entries and posts that the earlier `disclosures` put there."""
     held: dict[str, dict[str, Reach]] = defaultdict(dict)  # by source and room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
         if isinstance(event, Disclosed) and event.record.project == lost.project:
@@ -360,9 +354,4 @@ def build_withdrawal_events(
             if reach > allowed:
                 by_room[room].append(id)
 
-    key = f"withdrawal:{derive_id('withdrawal', fold.person, lost.project, fold.position).hex}"
-    events: list[NewEvent] = [NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost)]
-    for room, ids in by_room.items():
-        submitted = Submitted(submission=Withdrawal(person=fold.person, sources=tuple(ids)))
-        events.append(NewEvent(stream=room_address(room), key=key, occurred_at=at, event=submitted))
-    return events
+    return {room: Withdrawal(person=person, sources=tuple(ids)) for room, ids in by_room.items()}

@@ -43,6 +43,7 @@ from memory.journal.leases import PostgresLeases, PostgresSnapshots
 from memory.journal.registry import Registry
 from memory.postgres import Connection, Postgres
 from memory.retrieval.mem0_store import Mem0Store, build_metadata
+from negotiation.rooms import Rooms
 from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
@@ -154,14 +155,16 @@ def _build_dependencies(
     postgres: Postgres, memory_store: Mem0Store, graph: GraphitiGraph, embedder: Embedder
 ) -> TwinDependencies:
     """Build the dependencies of an offline twin on these stores."""
+    journal = PostgresJournal(postgres, SystemClock())
     return TwinDependencies(
-        journal=PostgresJournal(postgres, SystemClock()),
+        journal=journal,
         leases=PostgresLeases(postgres),
         snapshots=PostgresSnapshots(postgres),
         memory_store=memory_store,
         graph=graph,
         embedder=embedder,
         people=Registry(postgres),
+        rooms=Rooms(journal, SystemClock()),
         clock=SystemClock(),
         publish=lambda *_: asyncio.sleep(0),
         extractor=build_extractor(None),

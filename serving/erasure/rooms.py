@@ -3,11 +3,12 @@
 from collections.abc import Collection, Sequence
 
 from memory.erasure.rewrite import JournalRewrite
+from negotiation.admission import build_withdrawal
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, RoomOpened, Submitted
-from parley.identity import new_pseudonym
-from parley.journal import NewEvent, StoredEvent, select, select_events
+from parley.events.room import BallotCast, RoomOpened
+from parley.identity import new_pseudonym, parse_owner
+from parley.journal import StoredEvent, select, select_events
 from parley.rooms.debate import Withdrawal
 from serving.erasure.dependents import erase_answers
 from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
@@ -90,9 +91,9 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
     `erased` is the UID of a person whose own ideas for options go too, unless they are winning.
     """
     room = await _load_room(rewrite, stream)
-    key = f"submission:erasure:{room[-1].version}"
-    event = Submitted(submission=withdrawal)
-    room.append(await rewrite.append(NewEvent(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
+    last = room[-1]
+    new = build_withdrawal(parse_owner(stream), withdrawal, f"erasure:{last.version}", last.occurred_at)
+    room.append(await rewrite.append(new))
 
     hidden = HiddenWords(RoomHistory(room), erased)
     for stored in room[1:]:

@@ -20,6 +20,7 @@ from memory.journal.decisions import DecisionStore
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from memory.retrieval.mem0_store import Mem0Store
+from negotiation.rooms import Rooms
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.people import Person as Registered
@@ -65,6 +66,7 @@ class TwinHarness:
             graph=self.graph,
             embedder=self.embedder,
             people=adapters.registry,
+            rooms=Rooms(adapters.journal, adapters.clock),
             clock=adapters.clock,
             publish=discard,
             extractor=build_extractor(None),

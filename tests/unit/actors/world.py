@@ -21,6 +21,7 @@ from memory.encoders.caching import CachingEmbedder
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.chat import ChatToken
@@ -105,6 +106,7 @@ class TwinWorld:
             graph=cast(Any, self.graph),
             embedder=embedder,
             people=self,
+            rooms=Rooms(self.journal, self.clock),
             clock=self.clock,
             publish=self._publish,
             model=model,
