@@ -151,10 +151,11 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
 
 def _spell_date(match: re.Match[str], *, month_first: bool) -> str:
     """Write a slashed date with its month's name, as in "6 March 2028". One without a valid month stays as it is."""
-    day = int(match[1])
-    month = int(match[2])
-    if month > 12 or (month_first and day <= 12):
-        day, month = month, day
+    first = int(match[1])
+    second = int(match[2])
+    starts_with_month = second > 12 or (month_first and first <= 12)
+    day = second if starts_with_month else first
+    month = first if starts_with_month else second
     if not 1 <= month <= 12:
         return match[0]
 

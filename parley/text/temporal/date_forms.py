@@ -113,9 +113,10 @@ def parse_day(parts: Groups, suffix: str = "") -> DayOfMonth | None:
             year = parts.get(f"year{form}{suffix}")
             number = int(month) if month.isdigit() else get_month_number(month)
             nth = parse_ordinal(day)
+            full_year = _expand_year(int(year)) if year else None
             if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # month first, as in the US
-                number, nth = nth, number
-            return DayOfMonth(number, nth, _expand_year(int(year)) if year else None)
+                return DayOfMonth(nth, number, full_year)
+            return DayOfMonth(number, nth, full_year)
     return None
 
 
