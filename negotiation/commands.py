@@ -288,7 +288,7 @@ class VacateSeat(RoomCommand):
 
 @dataclass(frozen=True)
 class TakeSeat:
-    """A newcomer takes a seat, unless they have one, and may vote in the same step.
+    """A newcomer takes a seat, unless they have one, and may vote or agree in the same step.
 
     Attributes:
         join: If somebody else has its name, a number is added.
@@ -297,13 +297,15 @@ class TakeSeat:
 
     join: Joined
     approval: Approval = "needed_if_full"
-    vote: CastVote | None = None
+    vote: CastVote | Agreed | None = None
     seen_version: int | None = None
 
     def read_vote(self, history: RoomHistory, events: Sequence[StoredEvent]) -> RoomInput | None:
         """Return the vote, about the options that its person saw. Raises RequestError unless it has waited."""
         if self.vote is None:
             return None
+        if isinstance(self.vote, Agreed):
+            return RoomInput(self.vote)
         if self.seen_version is None:
             return self.vote.parse(history)
 
@@ -316,9 +318,9 @@ class TakeSeat:
         return replace(vote, submission=vote.submission.replace(is_delayed=True))
 
     def find_cast(self, history: RoomHistory, vote: RoomInput) -> StoredEvent | None:
-        """Return the event of this vote, if its person has their seat and it is their latest."""
+        """Return the event of this vote or agreement, if its person has their seat and it is their latest."""
         person = self.join.person
         if person not in history.get_config().proposal.participants:
             return None
-        votes = history.list_submitted(person, "vote")
+        votes = history.list_submitted(person, vote.submission.kind)
         return votes[-1] if votes and votes[-1].event.submission == vote.submission else None

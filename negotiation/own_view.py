@@ -5,7 +5,7 @@ from datetime import datetime
 
 from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings
 from negotiation.messages import write_withdrawal
-from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
+from negotiation.outcomes.responses import find_leader, find_response, is_asked_again, is_proposed_to_newcomers
 from negotiation.people.ballot_form import BallotProposal, BallotSection, Ratings
 from negotiation.people.config_changes import was_removed
 from negotiation.people.counted import apply_own_vote
@@ -55,9 +55,9 @@ class OwnView:
         return is_asked_again(self._history, self._person)
 
     def find_unanswered_leader(self) -> Option | None:
-        """Return what leads, if they have a seat, have yet to answer, and may see it."""
+        """Return what leads, if it is put to them, they have yet to answer, and they may see it."""
         has_seat = self._person in self._history.get_config().proposal.participants
-        if not has_seat or find_response(self._history, self._person) != "none":
+        if self.has_answered or not (has_seat or is_proposed_to_newcomers(self._history)):
             return None
         return Visibility(self._history, self._reader).publish_option(find_leader(self._history))
 

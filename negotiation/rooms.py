@@ -31,7 +31,7 @@ from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Submission
+from parley.rooms.submissions import Agreed, Submission
 
 log = logging.getLogger(__name__)
 
@@ -44,7 +44,7 @@ class SubmissionReceipt:
     """What became of a command.
 
     Attributes:
-        submission: What the room read it as. For `TakeSeat`, that is the vote, if the room has it.
+        submission: What the room read it as. For `TakeSeat`, that is the vote or agreement, if the room has it.
         id: The ID of its event, which a retry gets again. None if it had no effect.
         at: The time of that event.
     """
@@ -201,21 +201,29 @@ class Rooms:
         return _write_receipt(events[-1], submission)
 
     async def _seat(self, room: str, command: TakeSeat) -> SubmissionReceipt:
-        """Seat a person and cast their vote in one transaction. If voting has ended, only their twin learns it."""
+        """Seat a person and store their vote or agreement in one transaction.
+
+        If voting has ended, they get their seat, and only their twin learns the vote. A refused agreement stores
+        nothing, so that they can read what leads now.
+        """
         events = await self._read(room)
         history = RoomHistory(events)
+        given = command.read_vote(history, events)
         receipt = SubmissionReceipt()
         related: list[NewEvent] = []
 
-        if vote := command.read_vote(history, events):
-            posted = self._build_posted_reason(history, vote)
-            if not posted and (original := command.find_cast(history, vote)):
-                return _write_receipt(original, vote.submission)
-            with suppress(RequestError):
-                related += build_input_events(history, vote.submission, self._clock)
-                receipt = _write_receipt(related[-1], vote.submission)
+        if given:
+            posted = self._build_posted_reason(history, given)
+            if not posted and (original := command.find_cast(history, given)):
+                return _write_receipt(original, given.submission)
+            try:
+                related += build_input_events(history, given.submission, self._clock)
+                receipt = _write_receipt(related[-1], given.submission)
+            except RequestError:
+                if isinstance(given.submission, Agreed):
+                    raise
             related += [await self._mark_pasted(new) for new in posted]
-            related += await self._learn(history, vote)
+            related += await self._learn(history, given)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
             return [*build_seat_events(history, latest, command.join, command.approval, self._clock), *related]

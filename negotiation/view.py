@@ -229,6 +229,13 @@ class RoomView:
         correction = await read_correction(self._history, issues, parser)
         return correction.issues
 
+    def show_to(self, reader: Reader) -> "RoomView":
+        """Return the same room as another reader may see it."""
+        view = RoomView((), reader)
+        view._events = self._events
+        view._history = self._history
+        return view
+
     def rewind_to(self, version: int) -> "RoomView":
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
         past = RoomView([stored for stored in self._events if stored.version <= version], self.reader)

@@ -49,6 +49,24 @@ def find_leader(history: RoomHistory) -> Option | None:
     return result.winner
 
 
+def is_proposed_to_newcomers(history: RoomHistory) -> bool:
+    """Return whether somebody without a seat is shown what leads before the ballot, because the twins propose it.
+
+    A choice of times and a split of tasks begin with the ballot: they depend on what the newcomer can do. So does a
+    lead that rests on people's votes alone.
+    """
+    asked = history.get_config().proposal
+    leader = find_leader(history)
+    if leader is None or asked.tasks or all(issue.offers_times for issue in asked.issues):
+        return False
+    if history.debate.find_text(leader):
+        return True
+
+    submissions = history.get_submissions()
+    represented = [person for person in asked.participants if not submissions.list_votes(person)]
+    return any(choose_first_step(history, person) == "agree" for person in represented)
+
+
 def choose_first_step(history: RoomHistory, person: str) -> FirstStep:
     """Return what a person is shown first: what leads, or in a poll and where their twin lacks ratings, the ballot."""
     config = history.get_config()

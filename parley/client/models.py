@@ -974,6 +974,8 @@ class InvitationOut(Model):
     ballot: list[BallotSection] = Field(default_factory=list)
     proposal: BallotProposal | None = None
     """The mediator's. Null while a seat needs approval."""
+    leading: LeadingResult | None = None
+    """After a debate, if you can join at once. Show it first."""
 
 
 class InvitedRoom(Model):
@@ -1076,7 +1078,7 @@ class JoinOut(Model):
     role: Literal["member", "guest", "waiting"]
     """`waiting`: the organiser must approve the seat."""
     vote_counts: bool
-    """False without a vote, while you wait, and if the room has closed."""
+    """False without an answer, while you wait, and if the room has closed."""
 
 
 class KnowledgeInput(Model):
@@ -1115,6 +1117,16 @@ class KnowledgeOutput(Model):
     recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
     price: str | None = None
     currency: str | None = None
+
+
+class LeadingResult(Model):
+    """What the twins propose, in the words that a guest of the room would read."""
+
+    id: str
+    """Send it as `agree` when joining."""
+    headline: str
+    details: list[str]
+    """What to read first: the decision in full, and its open points."""
 
 
 class LinkOut(Model):

@@ -517,6 +517,7 @@ class Operations:
         token: str | None = NOT_GIVEN,
         room: str | None = NOT_GIVEN,
         vote: models.VoteIn | None = NOT_GIVEN,
+        agree: str | None = NOT_GIVEN,
     ) -> models.JoinOut:
         """Accept an invitation. Safe to repeat.
 

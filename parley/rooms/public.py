@@ -174,6 +174,16 @@ class DecisionRecord(Public):
     sections: tuple[RecordSection, ...] = ()
     written_by: Literal["mediator", "code"] = "code"
 
+    def list_details(self) -> tuple[str, ...]:
+        """Return the lines that somebody must know in order to agree, beyond the headline."""
+        lines = []
+        for section in self.sections:
+            if section.name in ("decision", "open_points"):
+                lines += [line for line in section.lines if line.casefold() not in self.headline.casefold()]
+        if self.written_by == "mediator":  # Then this line has any red line that is crossed.
+            lines.append(self.count)
+        return tuple(lines)
+
 
 class PublicVeto(Public):
     """Why the reader cannot accept an option."""

@@ -1,10 +1,10 @@
 """Operations to ask a question first, and to invite people to it with one link."""
 
 from datetime import datetime, timedelta
-from typing import Annotated, Literal
+from typing import Annotated, Literal, Self
 
 import segno
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
@@ -25,6 +25,7 @@ from serving.api.submissions.ballots import VoteIn, predict_ratings
 from serving.api.submissions.seats import JoinOut, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
+from serving.auth.tokens import LOCAL_ISSUER
 from serving.runtime.record import find_base_url
 from serving.services import Services
 
@@ -87,6 +88,24 @@ class JoinIn(Schema):
     token: _LinkToken | None = Field(None, description="The last segment of a link. Omit it if invited by UID.")
     room: RoomId | None = Field(None, description="Join only this one of the link's rooms. Defaults to all.")
     vote: VoteIn | None = Field(None, description="With a room's link: cast in the same step as taking the seat.")
+    agree: str | None = Field(
+        None, max_length=128, description="Instead of a vote: the invitation's `leading.id`. If it has changed: 409."
+    )
+
+    @model_validator(mode="after")
+    def _allow_one_answer(self) -> Self:
+        """Reject a vote together with an agreement."""
+        if self.vote and self.agree:
+            raise ValueError("give either a vote or an agreement")
+        return self
+
+
+class LeadingResult(Schema):
+    """What the twins propose, in the words that a guest of the room would read."""
+
+    id: str = Field(description="Send it as `agree` when joining.")
+    headline: str
+    details: tuple[str, ...] = Field(description="What to read first: the decision in full, and its open points.")
 
 
 class InvitedRoom(Schema):
@@ -118,9 +137,10 @@ class InvitationOut(Schema):
     notice: str = Field(default="", description="Who will see the vote. Show it with the ballot.")
     ballot: list[BallotSection] = Field(default=[])
     proposal: BallotProposal | None = Field(None, description="The mediator's. Null while a seat needs approval.")
+    leading: LeadingResult | None = Field(None, description="After a debate, if you can join at once. Show it first.")
 
 
-_WITHOUT_LINK = JoinIn(token=None, room=None, vote=None)
+_WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
 
 
 @route("POST /projects/{id}/links", status=201, errors=[404, 409])
@@ -237,7 +257,19 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.ballot = view.own.fill_ballot(predicted)
     if view.status == "open" and not invitation.needs_approval:
         invitation.proposal = view.own.fill_proposal()
+        if person or services.settings.auth.issuer in (None, LOCAL_ISSUER):  # Otherwise the link alone gives no seat.
+            invitation.leading = _present_leader(view, person)
     return invitation
+
+
+def _present_leader(view: RoomView, person: str | None) -> LeadingResult | None:
+    """Return what a person, or a newcomer if that is None, can agree to as they join."""
+    as_guest = view.show_to(Reader(person, insider=True, is_guest=True))
+    leader = as_guest.own.find_unanswered_leader()
+    if leader is None:
+        return None
+    record = as_guest.build_record()
+    return LeadingResult(id=leader.result_id, headline=record.headline, details=record.list_details())
 
 
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:
@@ -269,8 +301,8 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
     elif link.role == "guest":
         return await _join_rooms(link, uid, body, services)
 
-    if body.room or body.vote:
-        raise RequestError("This invitation is not for a room.", 422, "Leave `room` and `vote` out.")
+    if body.room or body.vote or body.agree:
+        raise RequestError("This invitation is not for a room.", 422, "Leave `room`, `vote` and `agree` out.")
     await services.memberships.join(id, uid, link.id if link else None, needs_invitation=not access.caller.owner)
     return JoinOut(role="member", vote_counts=False)
 
@@ -279,12 +311,12 @@ async def _join_rooms(link: InvitationLink, person: str, body: JoinIn, services:
     """Seat a person in the room that they name, or else in all of a link's. They are `waiting` if they got no seat."""
     if body.room:
         views = [await _load_invited_room(link, body.room, person, services)]
-    elif body.vote and len(link.rooms) > 1:
-        raise RequestError("This link leads to several rooms.", 422, "Give the `room` that your vote is for.")
+    elif (body.vote or body.agree) and len(link.rooms) > 1:
+        raise RequestError("This link leads to several rooms.", 422, "Give the `room` that your answer is for.")
     else:
         views = await load_invited_rooms(link, person, services)
 
-    seats = [await take_seat(person, view, services, link, body.vote) for view in views]
+    seats = [await take_seat(person, view, services, link, body.vote, body.agree) for view in views]
     return next((seat for seat in seats if seat.role != "waiting"), seats[0])
 
 

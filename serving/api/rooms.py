@@ -512,8 +512,7 @@ async def load_room(
         with_past: Also load superseded counts in full, to show the room as it was.
     """
     view = await services.rooms.view(id, with_past=with_past)
-    view.reader = await identify_reader(view.config, access, person)
-    return view
+    return view.show_to(await identify_reader(view.config, access, person))
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:

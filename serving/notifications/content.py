@@ -15,7 +15,6 @@ from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.identity import sanitize_title
 from parley.records import Value
-from parley.rooms.public import DecisionRecord
 from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom
 
@@ -108,7 +107,7 @@ async def describe_notification(
 def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | None:
     """Tell a room's reader what leads, or return None if they have answered or it has been withdrawn."""
     leader = view.own.find_unanswered_leader()
-    if leader is None:
+    if leader is None or view.reader.person not in view.config.proposal.participants:
         return None
 
     record = view.build_record()
@@ -118,19 +117,8 @@ def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | No
         title=record.title,
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",
-        proposal=NotifiedProposal(option=leader.result_id, details=_list_details(record)),
+        proposal=NotifiedProposal(option=leader.result_id, details=record.list_details()),
     )
-
-
-def _list_details(record: DecisionRecord) -> tuple[str, ...]:
-    """Return the lines of a record that somebody must know in order to agree, beyond its headline."""
-    lines = []
-    for section in record.sections:
-        if section.name in ("decision", "open_points"):
-            lines += [line for line in section.lines if line.casefold() not in record.headline.casefold()]
-    if record.written_by == "mediator":  # Then this line has any red line that is crossed.
-        lines.append(record.count)
-    return tuple(lines)
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:

@@ -10,7 +10,7 @@ from negotiation.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import Joined, Left, Removed, RoomCancelled
+from parley.rooms.submissions import Agreed, Joined, Left, Removed, RoomCancelled
 from serving.api.projects import require_member
 from serving.api.schema import Schema
 from serving.api.submissions.ballots import VoteIn
@@ -22,23 +22,28 @@ class JoinOut(Schema):
     """What somebody is after following an invitation."""
 
     role: Literal["member", "guest", "waiting"] = Field(description="`waiting`: the organiser must approve the seat.")
-    vote_counts: bool = Field(description="False without a vote, while you wait, and if the room has closed.")
+    vote_counts: bool = Field(description="False without an answer, while you wait, and if the room has closed.")
 
 
 async def take_seat(
-    person: str, view: RoomView, services: Services, link: InvitationLink, body: VoteIn | None
+    person: str, view: RoomView, services: Services, link: InvitationLink, body: VoteIn | None, agree: str | None = None
 ) -> JoinOut:
     """Seat the holder of a room's link together with their vote, or keep both for the organiser's approval.
 
     Approval is needed if the link requires it, or if the room has its expected size.
 
+    Args:
+        agree: Instead of a vote, the ID of the result to which they agree. It is not kept for an approval.
+
     Raises:
-        RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
+        RequestError: The answer does not fit the room (409, 422), or that takes nobody (409). Nothing is stored.
     """
     registry = services.adapters.registry
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     is_free = await services.links.admits_freely(link.id)
-    command = TakeSeat(join, "needed_if_full" if is_free else "needed", body.to_command(person) if body else None)
+    vote = body.to_command(person) if body else None
+    agreement = Agreed(person=person, option=agree) if agree else None
+    command = TakeSeat(join, "needed_if_full" if is_free else "needed", vote or agreement)
 
     try:
         receipt = await services.rooms.submit(view.id, command)

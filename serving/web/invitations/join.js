@@ -1,11 +1,13 @@
-// What an invitation link opens: its open questions, or one with its ballot and a field for the name.
+// What an invitation link opens: its open questions, or one with its proposal or ballot and a field for the name.
 
 import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { actions, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
+import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
+import { createObjection, postObjection } from "../room/own-ballot.js";
+import { AGREEMENT_IS_PUBLIC } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
 import { renderWaiting } from "./waiting.js";
 
@@ -82,10 +84,40 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 /** @param {Session} me @param {string} token @param {Api.InvitationOut} invitation */
 function renderJoinForm(me, token, invitation) {
   const send = h("button.primary", "Join");
-  const ballot = createBallot(() => ballot.isEmpty() || fill(send, describeSending(ballot)));
-  /** @param {Api.InvitationOut} current */
-  const showBallot = ({ ballot: sections, proposal, version, notice, secret, timezone }) =>
+  const proposed = h(".stack", { role: "region", "aria-label": "The twins propose" });
+  const terms = h("small", { hidden: true }, AGREEMENT_IS_PUBLIC);
+  const { objection, reason } = createObjection();
+  const startObjection = () => {
+    objection.hidden = false;
+    setAgreeing(false);
+    reason.focus();
+  };
+  const object = button("Object", startObjection, { hidden: true });
+  const ballot = createBallot(() => labelSend());
+  let { leading } = invitation;
+  let isAgreeing = false;
+
+  const labelSend = () => {
+    if (isAgreeing) fill(send, "Agree");
+    else if (!objection.hidden) fill(send, "Send my objection");
+    else fill(send, ballot.isEmpty() ? "Join" : describeSending(ballot));
+  };
+  /** Offer to agree, or else the ballot. @param {boolean} agreeing */
+  const setAgreeing = (agreeing) => {
+    isAgreeing = agreeing;
+    ballot.element.hidden = agreeing;
+    object.hidden = !agreeing;
+    terms.hidden = !agreeing;
+    labelSend();
+  };
+  /** @param {Api.InvitationOut} current @param {boolean} mayAgree */
+  const show = (current, mayAgree) => {
+    const { ballot: sections, proposal, version, notice, secret, timezone } = current;
+    leading = current.leading;
+    fill(proposed, leading && renderLeading(leading)).hidden = !leading;
     ballot.show({ sections, proposal, version, notice, secret }, timezone);
+    setAgreeing(mayAgree && Boolean(leading));
+  };
   /** @param {string} name */
   const register = async (name) =>
     me.signedOut
@@ -96,21 +128,31 @@ function renderJoinForm(me, token, invitation) {
   );
   const showMore = () => navigate(path`#/join/${token}`);
   let { uid } = me;
+  /** @returns {{ agree?: string, vote?: Api.VoteIn, comment?: string, accepts?: boolean }} */
+  const readAnswer = () => {
+    const why = reason.value.trim();
+    if (isAgreeing) return { agree: leading.id };
+    if (why) return ballot.isMarked() ? { vote: { ...ballot.read(), why, post_why: true } } : { comment: why };
+    if (objection.hidden && ballot.isLeftToTwin()) return { accepts: true };
+    return ballot.isEmpty() ? {} : { vote: ballot.read() };
+  };
   /** @param {Fields} data */
   const join = async (data) => {
-    const vote = ballot.isEmpty() || ballot.isLeftToTwin() ? null : ballot.read();
+    const { agree, vote, comment, accepts } = readAnswer();
     uid ??= await register(data.get("name"));
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
-      body: { token, room: invitation.room, vote },
+      body: { token, room: invitation.room, vote, agree },
     }).catch(async (error) => {
-      // The options may have been edited.
-      if (vote && error.status === 409) showBallot(await loadInvitation(me, token, invitation.room));
+      // The options may have been edited, or something else may lead.
+      if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room), isAgreeing);
       throw error;
     });
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
-    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid, ballot);
+    if (accepts) await acceptBallot(invitation.room, uid, ballot);
+    else if (comment) await postObjection(invitation.room, uid, comment);
+    else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");
@@ -118,9 +160,10 @@ function renderJoinForm(me, token, invitation) {
     else if (invitation.room) enter(invitation);
     else location.replace(path`#/sharing/${invitation.project}`);
   };
-  if (invitation.status === "open") showBallot(invitation);
+  if (invitation.status === "open") show(invitation, true);
   return form(
     join,
+    leading && [proposed, objection],
     !ballot.isEmpty() && ballot.element,
     uid
       ? h(
@@ -130,10 +173,18 @@ function renderJoinForm(me, token, invitation) {
         )
       : nameField("No password needed. This browser remembers you."),
     invitation.needs_approval && h("p", "The organiser has to let you in first."),
-    actions(send),
+    actions(send, object),
+    terms,
     !me.projects?.includes(invitation.project) && h("small", describeRole(invitation)),
   );
 }
+
+/** @param {Api.LeadingResult} leading */
+const renderLeading = ({ headline, details }) => [
+  h("p.kicker", "The twins propose"),
+  h("h2.headline", { dir: "auto" }, headline),
+  details.map((line) => h("p", { dir: "auto" }, line)),
+];
 
 /** @param {Api.InvitationOut} invitation */
 const describeRole = ({ room, title }) =>

@@ -25,9 +25,7 @@ export function createOwnBallot(first) {
   const progress = h("span");
   const askedAgain = h("p.asked-again", ASKED_AGAIN);
   const delegation = renderDelegation(ids.id, ids.uid);
-  const reason = textBox("", { required: false, rows: 2, maxlength: MAX_REASON });
-  const objection = field("What should change?", reason, "Optional. Everybody in this room sees it with your name.");
-  objection.hidden = true;
+  const { objection, reason } = createObjection();
   const ballot = createBallot(() => fill(send, describeButton()));
   ballot.element.addEventListener("click", () => (isInUse = true));
 
@@ -54,8 +52,7 @@ export function createOwnBallot(first) {
     if (ballot.isMarked()) {
       await cast({ ...ballot.read(), why: text || null, post_why: true });
     } else if (text) {
-      await post("/rooms/{id}/messages", { id: ids.id, body: { text, person: ids.uid } }).finally(announceChange);
-      toast("Your comment is posted. It is not a vote.");
+      await postObjection(ids.id, ids.uid, text).finally(announceChange);
     } else {
       throw new Problem({ detail: "Say what should change, or mark an option." });
     }
@@ -102,6 +99,20 @@ export function createOwnBallot(first) {
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
   };
   return { element: card.element, update, unfold: card.unfold, object, isInUse: () => isInUse };
+}
+
+/** The hidden field that "Object" opens, and its text box. */
+export function createObjection() {
+  const reason = textBox("", { required: false, rows: 2, maxlength: MAX_REASON });
+  const objection = field("What should change?", reason, "Optional. Everybody in this room sees it with your name.");
+  objection.hidden = true;
+  return { objection, reason };
+}
+
+/** @param {string} id The room's. @param {string} person @param {string} text */
+export async function postObjection(id, person, text) {
+  await post("/rooms/{id}/messages", { id, body: { text, person } });
+  toast("Your comment is posted. It is not a vote.");
 }
 
 /** @param {Room["response"]} response @param {Api.OwnBallot} paper */

@@ -83,3 +83,28 @@ def test_a_notice_names_the_task_and_takes_the_agreement(server: RunningServer, 
 
     client.api.agree(room["room_id"], gil, option=room["result"]["id"])
     assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("decided"), "Fay is told the decision")
+
+
+def test_a_newcomer_agrees_or_objects_from_the_link(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group("page-newcomer", {"hedy": TASTES, "ivo": TASTES})
+    room = client.decide("page-newcomer", "Dinner: pizza or sushi?", people, expected=4, admits_guests=True)["room_id"]
+    link = client.api.create_link("page-newcomer", room=room).url
+    tab.page.set_viewport_size(PHONE)
+    tab.page.goto(link)
+    expect(tab.page.get_by_role("region", name="The twins propose")).to_contain_text("Pizza leads")
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+    tab.check_layout("link-proposal")
+    tab.type("What is your name?", "Jorun")
+    tab.press("Agree")
+    expect(tab.record).to_contain_text("You have agreed.")
+    tab.expect_text("1 of 4 has answered")
+    tab.check_layout("link-agreed")
+
+    tab.page.evaluate("localStorage.clear(); sessionStorage.clear()")
+    tab.page.goto(link)
+    tab.press("Object")
+    tab.type("What should change?", "Is the oven fixed?")
+    tab.type("What is your name?", "Kasimir")
+    tab.check_layout("link-objection")
+    tab.press("Send my objection")
+    tab.expect_text("Is the oven fixed?")

@@ -231,7 +231,9 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.type("What shall we decide?", "Supper: sushi or curry?")
     tess.press("Continue")
     tess.press("Get the link")
-    friends["Uma"].page.goto(tess.page.get_by_label("Invitation link").input_value())
+    link = tess.page.get_by_label("Invitation link").input_value()
+    asker.put(f"/rooms/{tess.last_segment}/votes/{uid}", json={"option": "sushi"}).raise_for_status()
+    friends["Uma"].page.goto(link)  # What leads by votes alone is no proposal, so she gets the ballot.
     friends["Uma"].press("Looks right")
     friends["Uma"].expect_text("Your answer is in.")
 
