@@ -1,1 +1,1 @@
-"""The Postgres side of export and erasure: row ownership, journal rewriting and compaction."""
+"""The journal's side of export and erasure: row ownership, journal rewriting and compaction."""

@@ -25,6 +25,7 @@ from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
 from scenarios.library.advice import Recommendation
+from scenarios.library.forgetting import drop_erased, erase_forgotten
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import VolatileSetAside, build_model, lift_accepted, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
@@ -137,7 +138,7 @@ class Twin:
         return twin
 
     def save(self, path: str | Path) -> None:
-        """Write the twin to a JSON file. It has all the person's text, also what is private or forgotten.
+        """Write the twin to a JSON file. It has all the person's text, also what is private, but nothing forgotten.
 
         Raises:
             OSError: It cannot be written. An earlier file is then unchanged.
@@ -387,14 +388,18 @@ class Twin:
         return list(dict.fromkeys([*unread, *await self._refused.list_sentences()]))
 
     async def _collect_state(self) -> SavedTwin:
-        """Return the journal, and the little that the twin keeps beside it."""
+        """Return the journal, and the little that the twin keeps beside it, without what it has forgotten."""
+        memory = self.core.twin.memory
+        await memory.catch_up()
+        journal = await self.core.read_events()
+        events = erase_forgotten(journal, memory.fold.state)
         return SavedTwin(
             person=self._person,
             note_count=self._note_count,
             spoke_at=self.core.spoke_at,
-            unread=self.core.unread,
-            refused=await self._refused.list_sentences(),
-            events=await self.core.read_events(),
+            unread=drop_erased(self.core.unread, journal, events),
+            refused=drop_erased(await self._refused.list_sentences(), journal, events),
+            events=events,
         )
 
     async def _restore(self, saved: SavedTwin) -> None:

@@ -9,7 +9,10 @@ from datetime import datetime
 from actors.profile.memories import build_memories
 from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
+from memory.erasure.payloads import dump_event, get_event_id
+from memory.erasure.references import blank_answer
 from memory.erasure.rewrite import JournalRewrite
+from memory.erasure.sentences import SentenceRedactor
 from memory.files.originals import OriginalStore
 from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileAuthors
 from memory.postgres import parse_row
@@ -37,16 +40,13 @@ from parley.profile.entries import Statement
 from parley.profile.restrictions import Restrictions
 from parley.profile.withheld import fingerprint_statements, fingerprint_texts
 from serving.erasure.dependents import (
-    blank_answer,
     erase_answers,
     erase_dependents,
     erase_reasoning,
     remove_erased_keys,
 )
-from serving.erasure.payloads import dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
-from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = (

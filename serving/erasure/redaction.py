@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from datetime import date
 from uuid import uuid4
 
+from memory.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import (
@@ -29,7 +30,6 @@ from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import DraftRecord, Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
-from serving.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from memory.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
 from negotiation.state import RoomHistory
@@ -11,7 +12,6 @@ from parley.identity import new_pseudonym, parse_owner
 from parley.journal import StoredEvent, select, select_events
 from parley.rooms.debate import Withdrawal
 from serving.erasure.dependents import erase_answers
-from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
 from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
 
 

@@ -15,6 +15,7 @@ from pydantic import BaseModel, Field, JsonValue
 from actors.directory import TwinHandle
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
+from memory.erasure.references import blank_answer
 from memory.files.originals import OriginalStore
 from memory.journal.text_queue import TextState
 from memory.journal.uploads import FileState, ReadingState
@@ -31,7 +32,6 @@ from parley.profile.categories import CATEGORY_TITLES
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import describe_entry
 from serving.composition import Adapters
-from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords
 from serving.room_index import read_rooms
 

@@ -6,8 +6,8 @@ import pytest
 
 from ingestion.extraction.llm import trim_context
 from ingestion.parsers.registry import parse_file
-from serving.erasure.payloads import dump_event
-from serving.erasure.sentences import SentenceRedactor
+from memory.erasure.payloads import dump_event
+from memory.erasure.sentences import SentenceRedactor
 from tests.unit.ingestion.uploads import REPORTED, item_versions, make_upload, read_reply
 from tests.unit.parsers.builders import make_parse_options
 

@@ -5,6 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from memory.erasure.payloads import dump_event
+from memory.erasure.sentences import SentenceRedactor
 from negotiation.state import RoomHistory
 from parley.events.room import CandidatesParsed, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
@@ -15,9 +17,7 @@ from parley.options import Candidate
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import Vote
 from serving.erasure.eraser import erase_from_logs
-from serving.erasure.payloads import dump_event
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from serving.erasure.sentences import SentenceRedactor
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 from tests.unit.privacy.group import Group
 

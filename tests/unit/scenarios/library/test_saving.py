@@ -1,6 +1,7 @@
 """A text is paid for once: across saving and loading, edits, and passages that were set aside."""
 
 import json
+import re
 from collections.abc import Callable
 from pathlib import Path
 from unittest.mock import Mock
@@ -39,6 +40,42 @@ def test_a_loaded_twin_knows_the_same_and_goes_on_as_a_copy(file: Path) -> None:
     assert "under the mat" in loaded.ask("Where is the spare key?").text
     assert decide("Satay or pizza?", [loaded]).winner == "pizza"
     assert decide("Satay or pizza?", [ana]).winner == "Satay"
+
+
+@pytest.mark.parametrize("tell", [Twin.learn, Twin.ask])
+def test_a_saved_twin_holds_nothing_that_was_forgotten(file: Path, tell: Callable[[Twin, str], object]) -> None:
+    ana = Twin("Ana")
+    tell(ana, "I love karaoke and I am allergic to peanuts. I like pizza. The spare key is under the flowerpot.")
+    ana.ask("What do I like?")
+    ana.recommend("What shall I do tonight?")
+    decide("What shall we do tonight?", [ana])
+    ana.ask("Forget that I love karaoke.")
+    ana.ask("Forget that the spare key is under the flowerpot.")
+    ana.save(file)
+
+    text = file.read_text().lower()
+    assert re.findall(".{0,150}(?:karaoke|flowerpot)", text) == []
+    loaded = Twin.load(file)
+    assert loaded.profile.entries == ana.profile.entries
+    assert [limit.value.allergen for limit in loaded.profile.limits] == ["peanut"]
+
+    loaded.ask("Forget that I like pizza.")
+    loaded.save(file)
+    assert "pizza" not in file.read_text().lower()
+
+
+def test_a_loaded_twin_keeps_what_was_undone_and_does_not_relearn_what_was_not(file: Path, tmp_path: Path) -> None:
+    diary = tmp_path / "diary.md"
+    diary.write_text("I love chess. I love karaoke.")
+    ana = Twin("Ana", diary)
+    for message in ("Forget that I love chess.", "Undo", "Forget that I love karaoke."):
+        ana.ask(message)
+    ana.save(file)
+
+    diary.write_text("I love karaoke. I love rowing.")
+    loaded = Twin.load(file)
+    loaded.learn(diary)
+    assert {entry.quote for entry in loaded.profile.current} == {"I love chess.", "I love rowing."}
 
 
 def test_a_loaded_twin_extracts_and_consolidates_nothing(llm: PhraseModel, file: Path) -> None:

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterable
 
+from memory.erasure.payloads import Payload, map_strings
 from parley.text.quotation import split_quotable
 from parley.text.words import PIECE, space_characters
-from serving.erasure.payloads import Payload, map_strings
 
 _MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
 _TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "own_words", "rewrite", "context"))
