@@ -78,9 +78,9 @@ async def explain_decisions(
         if decision.room_id is None:
             explained.append(ExplainedDecision(**dict(decision), title=decision.question))
         elif room := await services.rooms.find(decision.room_id, with_past=True):
-            room.reader = await identify_reader(room.config, access)
+            shown = room.show_to(await identify_reader(room.config, access))
             quotes = [statement.describe() for statement in related.get(decision.id, ())]
-            explained.append(_explain(decision, room).replace(related=quotes))
+            explained.append(_explain(decision, shown).replace(related=quotes))
     return explained
 
 

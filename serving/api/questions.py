@@ -184,8 +184,8 @@ async def _add_proposal(question: Question, room: ListedRoom, services: Services
         return question
 
     view = await services.rooms.view(room.asked.room)
-    view.reader = await identify_reader(view.config, access)
-    for option in view.list_options():
+    reader = await identify_reader(view.config, access)
+    for option in view.show_to(reader).list_options():
         if option.id == question.candidate and option.wording:
             return question.replace(text=f"The mediator proposes: “{option.wording}”\n{question.text}")
     return question
