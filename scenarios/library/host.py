@@ -94,9 +94,9 @@ class VolatileRoomHost:
         async with self._lock:
             return await self._settle()
 
-    async def view(self) -> RoomView:
-        """Return the room as of its last count, as its organiser sees it."""
-        return await self._rooms.view(self._id, Reader(insider=True))
+    async def view(self, person: str | None = None) -> RoomView:
+        """Return the room as of its last count, as its organiser or the `person` with this ID sees it."""
+        return await self._rooms.view(self._id, Reader(person, insider=True))
 
     async def read_history(self) -> RoomHistory:
         """Return the room's whole state. It has the sealed ballots, which whoever holds all the twins may read."""

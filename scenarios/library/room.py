@@ -6,7 +6,7 @@ from textwrap import indent
 from typing import override
 
 from actors.profile.citations import cite_entries
-from negotiation.commands import Agree, AnswerQuestion, CastVote, Command, PostComment
+from negotiation.commands import Agree, AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
 from negotiation.outcomes.turnout import list_answered
 from negotiation.record import format_markdown
@@ -134,6 +134,12 @@ class Room:
         answered = list_answered(history, history.current, result)
         return [twin for twin in self._twins if twin.core.person.uid not in answered]
 
+    def describe_for(self, twin: Twin) -> list[str]:
+        """Return sentences on what the decision, or what leads, means for the person: their tasks, time and price."""
+        uid = self._get_uid(twin)
+        self._refresh()
+        return run_blocking(self._host.view(uid)).build_state(twin.core.person.timezone).you.for_you
+
     def agree(self, twin: Twin) -> None:
         """Say the person's own yes to what leads. It is refused if a twin has learnt something that changes that."""
         uid = self._get_uid(twin)
@@ -141,6 +147,10 @@ class Room:
         if result is None or result.id is None:
             raise ValueError("Nothing leads yet. Use `room.vote`, or see `room.list_questions`.")
         self._submit(Agree(uid, result.id))
+
+    def leave_to_twin(self, twin: Twin) -> None:
+        """Let the twin's ballot stand as the person's answer, whatever leads. The twin learns nothing from that."""
+        self._submit(LeaveToTwin(self._get_uid(twin)))
 
     def vote(self, twin: Twin, choice: str | Mapping[str, float], *, why: str = "") -> None:
         """Cast the person's own vote, in place of their twin's ratings and of any earlier vote.

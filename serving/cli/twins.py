@@ -179,7 +179,7 @@ def agree(
 ) -> None:
     """Give a person's own yes to what leads in an open room."""
     with open_client(url) as client:
-        option = option or _confirm_leader(_wait_for_count(client, room_id))
+        option = option or _confirm_leader(_wait_for_count(client, room_id, person))
         client.agree(room_id, person, option=option)
         room = _wait_for_count(client, room_id)
     report(as_json, room, f"You have agreed. {room.record.headline}")
@@ -191,7 +191,7 @@ def _confirm_leader(room: "models.RoomState") -> str:
     if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
         raise ValueError(f"There is nothing to agree to. {room.record.headline}")
 
-    for line in _describe_room(room):
+    for line in (*_describe_room(room), *room.you.for_you):
         print(build_text(line), file=sys.stderr)
     confirm("Do you agree?", abort=True, err=True)
     return result.id
@@ -209,11 +209,11 @@ def _derive_project_id(participants: Sequence[str]) -> str:
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
 
 
-def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
+def _wait_for_count(client: "Client", room_id: str, person: str | None = None) -> "models.RoomState":
     """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr."""
     shown = ""
     try:
-        while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
+        while (room := client.get_room(room_id, person=person, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
             if room.progress.text != shown:
                 print(room.progress.text, file=sys.stderr)
                 shown = room.progress.text

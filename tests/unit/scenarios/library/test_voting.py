@@ -70,6 +70,15 @@ def test_a_room_closes_when_all_agree_from_any_thread(room: Room, ana: Twin, ben
     room.agree(ben)  # a retry
 
 
+def test_a_person_reads_their_task_and_leaves_it_to_their_twin() -> None:
+    fay = Twin("Fay", "I love cooking.")
+    gil = Twin("Gil", "I love driving.")
+    room = Room("Who does what: cooking (3 hours), driving (2 hours)?", [fay, gil])
+    assert room.describe_for(fay) == ["You have “cooking”, 3 hours."]
+    room.leave_to_twin(fay)
+    assert room.waiting_for == [gil]
+
+
 def test_who_agreed_is_asked_again_if_something_else_leads(room: Room, ana: Twin, ben: Twin) -> None:
     room.agree(ana)
     assert room.waiting_for == [ben]
