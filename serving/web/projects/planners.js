@@ -2,7 +2,7 @@
 
 import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { actions, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
+import { field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 /** @param {Api.ProjectDetails} project @param {boolean} isOwner @param {Action} load */
 export function renderPlanners({ id: project, planners }, isOwner, load) {
@@ -46,6 +46,6 @@ export function renderPlanners({ id: project, planners }, isOwner, load) {
     h("h2.kicker", "Planners"),
     h("small", "Agents that may ask this group questions, and read its decisions."),
     h("ul.stack", planners.map(row)),
-    isOwner && actions(quietButton("Admit a planner", admit)),
+    isOwner && h(".actions.corrections", quietButton("Admit a planner", admit)),
   );
 }

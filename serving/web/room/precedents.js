@@ -30,5 +30,5 @@ export function renderPrecedents({ me, room_id, status, may_manage, understandin
   };
   const mayAnswer = may_manage && status === "closed";
   const shown = understanding.decisions.filter(({ replaces }) => isOpen || (mayAnswer && replaces === null));
-  return [superseded && h("p.card.notice.fair", superseded), ...shown.map(render)];
+  return [superseded && h("p.card.notice.fair.superseded", superseded), ...shown.map(render)];
 }

@@ -101,7 +101,7 @@ def test_messages_are_unread_until_their_tab_is_shown(server: RunningServer, cli
 @NEEDS_AXE
 def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = create_team(client, "home-waiting")
-    room = client.decide("home-waiting", "Logo: leaf or spade?", people, wait_for_people=True)["room_id"]
+    room = client.decide("home-waiting", "Logo: leaf or spade?", people, expected=3)["room_id"]
     tab.open_as(people[1], f"{server.url}/#/projects")
     tab.expect_text("1 waiting for you")
     tab.check_layout("home-projects")
