@@ -8,8 +8,9 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, ValidationError, create_model
 
 from actors.chat.workspace import GUEST_TOOLS, OWNER_TOOLS
+from parley.invalid_input import describe_invalid_input
 from parley.llm.answers import ask, request_repair
-from parley.llm.parser import describe_problem, parse_answer
+from parley.llm.parser import parse_answer
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Value
 
@@ -37,7 +38,7 @@ def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
     try:
         return by_name[name].model_validate(arguments)
     except ValidationError as cause:
-        raise ValueError(describe_problem(cause)) from None
+        raise ValueError(describe_invalid_input(cause)) from None
 
 
 @cache

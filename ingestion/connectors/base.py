@@ -9,6 +9,7 @@ from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
+from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 
 
@@ -68,12 +69,8 @@ def parse_config[W: ConnectorConfig](model: type[W], config: Mapping[str, Any]) 
     try:
         return model.model_validate(dict(config))
     except ValidationError as cause:
-        errors = cause.errors(include_input=False, include_url=False, include_context=False)
-        problems = "; ".join(f"{'.'.join(map(str, error['loc'])) or 'it'}: {error['msg']}" for error in errors[:5])
-        fields = ", ".join(model.model_fields)
-        raise RejectedInputError(
-            "bad_connection", f"The connection cannot be used: {problems}.", f"It takes: {fields}."
-        ) from None
+        problem = f"The connection cannot be used. {describe_invalid_input(cause)}"
+        raise RejectedInputError("bad_connection", problem, f"It takes: {', '.join(model.model_fields)}.") from None
 
 
 def access_error(message: str, what_to_do: str) -> RejectedInputError:

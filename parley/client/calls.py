@@ -145,7 +145,8 @@ class ApiCall:
                 return adapter.validate_json(response.content, extra="ignore")
             return adapter.validate_python(response.content)
         except ValidationError as cause:
-            raise ClientError(f"{self} returned a response that does not match its schema: {cause}") from cause
+            advice = "Check that the address is that of a Parley server of this version."
+            raise ClientError(f"{self} returned a response that does not match its schema. {advice}") from cause
 
 
 def _pop_arguments(arguments: dict[str, Any], names: Sequence[str]) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from parley.clock import FixedClock, SystemClock
+from parley.invalid_input import describe_failure
 from parley.settings.groups import (
     AuthSettings,
     CalendarSettings,
@@ -254,8 +255,8 @@ def load_settings(**overrides: Any) -> Settings:
     try:
         settings = _read_settings(**overrides)
     except ValidationError as cause:
-        lines = [_format_error(error["loc"], error["msg"]) for error in cause.errors()]
-        raise ValueError("Invalid settings:\n" + "\n".join(lines)) from cause
+        lines = [_format_error(error["loc"], describe_failure(error)) for error in cause.errors()]
+        raise ValueError("Invalid settings:\n" + "\n".join(lines)) from None
 
     if settings.share:
         settings = _read_settings(**overrides | _build_sharing_overrides(settings))
@@ -350,7 +351,7 @@ def _format_error(path: tuple[int | str, ...], message: str) -> str:
     """Write a validation error as an indented line that names the setting's environment variable."""
     name = "__".join(str(part) for part in path).upper()
     prefix = "" if name.startswith(("OPENAI", "GEMINI_API", "GOOGLE_API")) else "PARLEY_"
-    return f"  {prefix}{name}: {message}"
+    return f"  {prefix}{name}: {message} See .env.example."
 
 
 def _list_sections() -> dict[str, dict[str, FieldInfo]]:

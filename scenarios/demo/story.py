@@ -11,6 +11,7 @@ from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
+from parley.invalid_input import describe_invalid_input
 from parley.issues.request import IssueRequest
 from parley.records import Value
 from parley.rooms.debate import SpeakingMode
@@ -147,5 +148,4 @@ def load_story(name_or_folder: str | Path) -> Story:
     except (yaml.YAMLError, TypeError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
     except ValidationError as cause:
-        problems = "\n".join(f"  {'.'.join(map(str, error['loc']))}: {error['msg']}" for error in cause.errors())
-        raise ValueError(f"{file} is not a valid story:\n{problems}") from cause
+        raise ValueError(f"{file} is not a valid story. {describe_invalid_input(cause)}") from None

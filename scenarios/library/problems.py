@@ -8,6 +8,7 @@ from pathlib import Path
 from pydantic import ValidationError
 
 from parley.errors import RequestError
+from parley.invalid_input import describe_invalid_input
 
 
 @contextmanager
@@ -16,11 +17,7 @@ def explain_bad_input() -> Generator[None]:
     try:
         yield
     except ValidationError as error:
-        problems: list[str] = []
-        for problem in error.errors():
-            field = problem["loc"][-1] if problem["loc"] else error.title
-            problems.append(f"{field}: {problem['msg']}")
-        raise ValueError("; ".join(problems)) from error
+        raise ValueError(describe_invalid_input(error)) from None
     except RequestError as error:
         message = str(error)
         if error.what_to_do:

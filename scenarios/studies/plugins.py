@@ -16,7 +16,7 @@ from typing import Any
 
 from pydantic import ConfigDict, ValidationError, model_validator
 
-from parley.llm.parser import describe_problem
+from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 
 _INSTALLED = {Path(folder).resolve() for folder in sysconfig.get_paths().values()}
@@ -96,7 +96,7 @@ class Plugin(Value):
             module = self.use.partition(":")[0].rpartition(".")[2]
             lines = [frame.lineno for frame in extract_tb(cause.__traceback__) if Path(frame.filename).stem == module]
             place = f" ({module}.py, line {lines[-1]})" if lines else ""
-            detail = describe_problem(cause) if isinstance(cause, ValidationError) else cause
+            detail = describe_invalid_input(cause) if isinstance(cause, ValidationError) else cause
             raise PluginError(f"{self.use} {problem} {type(cause).__name__}: {detail}{place}") from cause
 
 

@@ -9,6 +9,7 @@ from typing import Annotated, Any, NamedTuple, Self
 import yaml
 from pydantic import AwareDatetime, Field, JsonValue, ValidationError, model_validator
 
+from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 from scenarios.simulation.room import NOW
 from scenarios.studies.condition import StudyCondition
@@ -160,12 +161,4 @@ def _has_parameter(fields: Mapping[str, Any], name: str) -> bool:
 
 def _describe_error(error: ValueError) -> str:
     """Describe an error in one line, naming each invalid field if it is a validation error."""
-    if not isinstance(error, ValidationError):
-        return str(error)
-
-    problems = []
-    for problem in error.errors():
-        field = ".".join(map(str, problem["loc"]))
-        message = problem["msg"].removeprefix("Value error, ")
-        problems.append(f"{field} {message}".strip())
-    return "; ".join(problems)
+    return describe_invalid_input(error) if isinstance(error, ValidationError) else str(error)

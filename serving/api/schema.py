@@ -1,15 +1,15 @@
 """The base class and field types of the API's schemas, and how every protocol describes an error (RFC 9457)."""
 
 import re
-from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Annotated, Any, Protocol, Self
+from typing import Annotated, Any, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 
 from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, ServerError
 from parley.identity import UID_PATTERN
+from parley.invalid_input import InvalidInput, describe_failure, describe_invalid_input
 
 STATUS_BY_CODE: dict[ErrorCode, int] = {
     ErrorCode.INGESTION_ERROR: 422,
@@ -35,15 +35,6 @@ CODE_BY_STATUS = {
     507: "STORAGE_FULL",
 }
 """The code of an error that has none of its own."""
-
-_FIELD_SENTENCES = {
-    "missing": "Fill in this field.",
-    "string_too_short": "This is too short.",
-    "string_too_long": "Use at most {max_length} characters.",
-    "string_pattern_mismatch": "This is not in the expected format.",
-    "too_short": "Choose at least {min_length}.",
-    "too_long": "Choose at most {max_length}.",
-}
 
 
 class Schema(BaseModel):
@@ -140,33 +131,11 @@ class Problem(BaseModel):
         return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
 
 
-class _ValidationFailure(Protocol):
-    """Pydantic's or FastAPI's validation error."""
-
-    def errors(self) -> Sequence[Mapping[str, Any]]: ...
-
-
-def convert_validation_error(
-    error: _ValidationFailure, advice: str = "Correct these fields. See /docs for the schemas."
-) -> RequestError:
+def convert_validation_error(error: InvalidInput, advice: str = "Correct it, and try again.") -> RequestError:
     """Build a 422 error that names the invalid fields without echoing their values."""
-    lines = []
-    for failure in error.errors():
-        field = ".".join(map(str, failure["loc"])) or "body"
-        lines.append(f"{field}: {_get_message(failure)}")
-
-    invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
-    invalid.errors = tuple(map(_describe_field, error.errors()))
+    invalid = _InvalidFieldsError(describe_invalid_input(error), 422, advice)
+    invalid.errors = tuple(
+        FieldError(field=".".join(map(str, failure["loc"])), message=describe_failure(failure))
+        for failure in error.errors()
+    )
     return invalid
-
-
-def _get_message(failure: Mapping[str, Any]) -> str:
-    """Return a validation failure's message, without the exception's type that Pydantic puts before it."""
-    return failure["msg"].removeprefix("Value error, ")
-
-
-def _describe_field(failure: Mapping[str, Any]) -> FieldError:
-    """Convert a validation failure to a sentence that can be shown beside its input."""
-    template = _FIELD_SENTENCES.get(failure["type"])
-    text = template.format_map(failure.get("ctx", {})) if template else _get_message(failure)
-    return FieldError(field=".".join(map(str, failure["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")

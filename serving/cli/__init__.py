@@ -50,8 +50,11 @@ def run_program(program: typer.Typer, name: str, arguments: Sequence[str] | None
 
 def _describe_error(error: Exception) -> str | None:
     """Return the message for an expected error, or None for a bug."""
+    from pydantic import ValidationError
+
     from parley.client import ClientError, Problem
     from parley.errors import RequestError, ServerError
+    from parley.invalid_input import describe_invalid_input
     from parley.system.processes import ServerFailed
 
     if isinstance(error, Problem):
@@ -61,6 +64,8 @@ def _describe_error(error: Exception) -> str | None:
         elif re.search(r"PUT /people/[^/\s]+(\s|$)", advice):  # The API's advice for an unknown person.
             advice = "Add them with `parley people add ID`."
         return f"{error.detail} {advice}".strip() or str(error)
+    if isinstance(error, ValidationError):
+        return describe_invalid_input(error)
     if isinstance(error, ClientError | ServerFailed | ServerError | RequestError | ValueError | OSError):
         return "\n".join([str(error), *getattr(error, "__notes__", ())])
     return None

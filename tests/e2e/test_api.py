@@ -96,17 +96,17 @@ def test_validation_errors_name_the_field(client: ApiClient) -> None:
     client.create_person("known")
     chat = {"message": "Hello?", "session_id": "s"}
     for method, path, body, field in (
-        ("PUT", "/people/UPPER", {"name": "Upper"}, "uid"),
-        ("PUT", f"/people/{'x' * 65}", {"name": "Long"}, "uid"),
+        ("PUT", "/people/UPPER", {"name": "Upper"}, "the person"),
+        ("PUT", f"/people/{'x' * 65}", {"name": "Long"}, "the person"),
         ("PUT", "/people/known", {"name": ""}, "name"),
-        ("PUT", "/people/known", {"name": "Known", "timezone": "Mars/Olympus"}, "timezone"),
+        ("PUT", "/people/known", {"name": "Known", "timezone": "Mars/Olympus"}, "the time zone"),
         ("PUT", "/people/known", {"name": "Known", "shoe_size": 44}, "shoe_size"),
         ("PATCH", "/rooms/r", {"expected": 3, "cancelled": True}, "exactly one"),
         ("PUT", "/rooms/r/votes/known", {"option": "Tea", "ideas": {"drink": "Coffee"}}, "or else"),
         ("PUT", "/projects/p", {"title": "P", "members": []}, "members"),
         ("POST", "/twin/known/chat", chat | {"message": ""}, "message"),
         ("POST", "/twin/known/chat", chat | {"message": "x" * 8_001}, "message"),
-        ("POST", "/twin/known/chat", chat | {"session_id": "two\nlines"}, "session_id"),
+        ("POST", "/twin/known/chat", chat | {"session_id": "two\nlines"}, "the session ID"),
         ("POST", "/recommendations/generate", {"person": "known", "context": ""}, "context"),
     ):
         assert field in assert_problem(client.http.request(method, path, json=body), 422)["detail"]

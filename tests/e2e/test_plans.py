@@ -181,7 +181,7 @@ async def test_a_reference_to_a_plan_is_no_revision(http: httpx.AsyncClient, cli
     assert (question.review, question.winner, question.people.participants) == (None, "Hiking", list_members(family))
     other = await say(json.dumps({"skill": "submit_plan", "project": family, "title": "Nice", **NICE}))
     assert client.api.get_room(other).review.revises is None
-    with pytest.raises(errors.InvalidParamsError, match="room_id: Field required"):
+    with pytest.raises(errors.InvalidParamsError, match="Check the room ID"):
         await say('{"skill": "cancel_room"}')
     with pytest.raises(errors.InvalidParamsError, match="must be JSON"):
         await say('{"skill": ')

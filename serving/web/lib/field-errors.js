@@ -58,12 +58,12 @@ export function showInvalidFields(form) {
 }
 
 /**
- * Show a `Problem` at the controls that its errors name. Return the text that belongs to none of them.
+ * Show a `Problem` at the controls that its errors name. Return its message, unless all of them found a place.
  * @param {HTMLFormElement} form @param {Problem} problem
  */
 export function showProblem(form, { errors, message }) {
   const placed = new Map();
-  const rest = new Set();
+  let isAllPlaced = errors.length > 0;
   for (const error of errors) {
     const names = error.field
       .split(".")
@@ -71,8 +71,8 @@ export function showProblem(form, { errors, message }) {
       .reverse();
     const control = names.map((name) => form.querySelector(`[name="${name}"]`)).find(Boolean);
     if (control) placed.set(control, error.message);
-    else rest.add(names.length ? `Check the ${names[0].replaceAll("_", " ")}. ${error.message}` : error.message);
+    else isAllPlaced = false;
   }
   show([...placed]);
-  return errors.length ? [...rest].join(" ") : message;
+  return isAllPlaced ? "" : message;
 }

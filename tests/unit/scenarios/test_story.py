@@ -72,11 +72,11 @@ def test_unknown_story_error_lists_the_stories() -> None:
 @pytest.mark.parametrize(
     ("path", "value", "expected"),
     [
-        (("people", 0, "files"), ["nothing.md"], "the file nothing.md is missing"),
+        (("people", 0, "files"), ["nothing.md"], "The file nothing.md is missing"),
         (("people", 0, "files"), ["../../etc/passwd"], "is outside the story's folder"),
-        (("people", 1, "id"), "ines", "two people have the same id"),
+        (("people", 1, "id"), "ines", "Two people have the same id"),
         (("now",), "2026-06-01T09:00:00", "timezone"),
-        (("titel",), "typo", "titel: Extra inputs are not permitted"),
+        (("titel",), "typo", "Check 'titel'. There is no such field"),
     ],
 )
 def test_invalid_story_error_names_the_problem(
@@ -155,7 +155,7 @@ def test_natural_files_need_an_llm(capsys: pytest.CaptureFixture[str], monkeypat
     ("response", "expected"),
     [
         (httpx.Response(422, json={"title": "Unsupported", "detail": "Empty", "what_to_do": "Fill it"}), "Fill it"),
-        (httpx.Response(200, json={}), "Field required"),
+        (httpx.Response(200, json={}), "does not match its schema"),
         (httpx.ConnectError("refused"), "got no response: refused"),
     ],
 )
