@@ -28,7 +28,7 @@ from graph.ontology import twin
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided, ExtractionFinished
-from parley.identity import derive_id, new_transaction, person_group, twin_address
+from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.ports import ChatModel
@@ -154,6 +154,11 @@ class TwinMemory:
             titles = {project.id: project.title for project in projects}
             self.fold.name_projects({id: titles.get(id, "a project that you are not in") for id in scoped_to})
 
+    @property
+    def _has_upkeep(self) -> bool:
+        """Whether an LLM tidies and sums up the profile in the background. A sample costs nothing until it is used."""
+        return self._dependencies.model is not None and not is_sample(self.principal.uid)
+
     async def refresh(self) -> None:
         """Catch up, and journal what follows from the new events: secrets, retractions and withdrawals from rooms.
 
@@ -163,7 +168,7 @@ class TwinMemory:
         await self._record_secrets()
         if self._dependencies.model is None:
             await self._extract_or_queue(list(self.fold.state.unextracted))
-        elif not self._is_consolidation_scheduled and self._consolidator.is_due():
+        elif self._has_upkeep and not self._is_consolidation_scheduled and self._consolidator.is_due():
             await self._dependencies.schedule_consolidation(self.principal.uid)
             self._is_consolidation_scheduled = True
         await self._retract_unposted()
@@ -444,7 +449,7 @@ class TwinMemory:
             await self._update_profile_memories()
             await self._save_snapshot_if_due()
 
-        if self._dependencies.model and self.fold.state.value_summary.is_due(self.fold.profile):
+        if self._has_upkeep and self.fold.state.value_summary.is_due(self.fold.profile):
             await self._dependencies.schedule_values(self.principal.uid)
         return self._projected_to
 

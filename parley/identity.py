@@ -6,7 +6,7 @@ A derived ID depends only on its key, so repeated input and rebuilt projections 
 import re
 from collections.abc import Iterable
 from typing import Annotated, NewType
-from unicodedata import category
+from unicodedata import category, normalize
 from urllib.parse import quote
 from uuid import NAMESPACE_URL, UUID, uuid4, uuid5
 
@@ -70,6 +70,7 @@ Address = Annotated[str, StringConstraints(pattern=r"^(twin|project|room)/[a-z0-
 """A stream of the journal, and the actor that owns it: `twin/ana`, `project/bbq`, `room/4f2a`."""
 
 _NAMESPACE = uuid5(NAMESPACE_URL, "urn:parley")
+_SAMPLE_PREFIX = "_sample-"  # No name or title gives an ID with an underscore.
 
 
 def twin_address(person: str) -> str:
@@ -121,6 +122,23 @@ def new_pseudonym() -> str:
 def is_pseudonym(person: str) -> bool:
     """Return whether the ID stands for an erased person."""
     return re.fullmatch("former-[0-9a-f]{12}", person) is not None
+
+
+def derive_sample_id(person: str) -> str:
+    """Return the ID of a person's sample project. The IDs of its people continue it after a hyphen."""
+    return _SAMPLE_PREFIX + derive_id("sample", person).hex[:16]
+
+
+def is_sample(id: str) -> bool:
+    """Return whether an ID is that of a sample project, or of one of its invented people."""
+    return id.startswith(_SAMPLE_PREFIX)
+
+
+def derive_uid_stem(name: str) -> str:
+    """Return the readable start of an ID for a name: `zoe-lee` for "Zoë Lee"."""
+    ascii_name = normalize("NFKD", name).encode("ascii", "ignore").decode()
+    words = re.findall("[a-z0-9]+", ascii_name.lower())
+    return "-".join(words)[:40] or "person"
 
 
 def person_group(person: str) -> str:

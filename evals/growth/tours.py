@@ -266,6 +266,13 @@ def erasure(team: Team) -> None:
     team.visit("import_person", by=team.add_person(), files={"file": ("export.zip", export)})
 
 
+def sample(team: Team) -> None:
+    """Try the sample project as a newcomer, and remove it."""
+    newcomer = team.add_person()
+    for name in ("add_sample", "get_sample", "erase_sample"):
+        team.visit(name, by=newcomer)
+
+
 def operator(team: Team) -> None:
     """Sign in with a set-up link, and run the server."""
     assert team.state
@@ -300,4 +307,17 @@ def _get_secret(url: str) -> str:
     return url.rpartition("/")[2]
 
 
-TOURS = (everyday, overview, twin, debate, decision, planning, conversation, imports, membership, erasure, operator)
+TOURS = (
+    everyday,
+    overview,
+    twin,
+    debate,
+    decision,
+    planning,
+    conversation,
+    imports,
+    membership,
+    erasure,
+    sample,
+    operator,
+)

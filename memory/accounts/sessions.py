@@ -4,7 +4,7 @@ import time
 
 from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
-from parley.identity import new_transaction
+from parley.identity import is_sample, new_transaction
 from parley.people import Person
 from parley.records import Value
 
@@ -133,7 +133,10 @@ class SessionStore(PostgresStore):
 
 
 async def _check_token(connection: Connection, token: SignInToken, uid: str | None, transaction: str) -> None:
-    """Raise RequestError if a sign-in link is used (409) or revoked (404), or the person `uid` is suspended (401)."""
+    """Raise RequestError if a sign-in link is used (409) or revoked (404), or `uid` may not sign in (401)."""
+    if uid and is_sample(uid):
+        raise RequestError("Nobody can sign in as a person of the sample.", 401, "Sign in as yourself.")
+
     values = token.model_dump() | {"uid": uid, "transaction_id": transaction}
     cursor = await connection.execute(SQL["sign_in_status"], values)
     [(is_used, is_revoked, is_suspended)] = await cursor.fetchall()

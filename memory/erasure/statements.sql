@@ -46,7 +46,7 @@ DELETE FROM model_answer WHERE person = ANY(%(people)s);
 -- name: drop_erased_set_aside
 DELETE FROM set_aside s WHERE NOT EXISTS (SELECT FROM event WHERE id = s.event AND holds_sentence(payload, s.sentence));
 
--- name: drop_room
+-- name: drop_events
 WITH waiting AS (DELETE FROM outbox WHERE stream = %(stream)s),
      deliveries AS (DELETE FROM webhook_delivery WHERE event IN (SELECT id FROM event WHERE stream = %(stream)s))
 DELETE FROM event WHERE stream = %(stream)s RETURNING ordinal;
@@ -241,6 +241,26 @@ UPDATE project p SET title = id
 WHERE id IN (SELECT project FROM project_member WHERE person = %(person)s)
   AND ARRAY(SELECT person FROM project_member WHERE project = p.id) = ARRAY[%(person)s::text]
 RETURNING id;
+
+-- name: existing_project
+SELECT id FROM project WHERE id = %(project)s;
+
+-- name: rooms_in_project
+SELECT split_part(stream, '/', 2) FROM room WHERE project = %(project)s;
+
+-- By their IDs, since they may not be members yet, or any more.
+-- name: sample_people
+SELECT uid FROM person WHERE uid ^@ (%(project)s || '-');
+
+-- name: detach_project
+WITH uploads AS (UPDATE upload SET project = NULL WHERE project = %(project)s RETURNING person),
+     documents AS (UPDATE document SET project = NULL WHERE person IN (SELECT person FROM uploads) AND project = %(project)s),
+     decisions AS (DELETE FROM decision WHERE project = %(project)s),
+     backlog AS (DELETE FROM decision_backlog WHERE project = %(project)s)
+DELETE FROM project_member WHERE project = %(project)s;
+
+-- name: drop_project
+DELETE FROM project WHERE id = %(project)s;
 
 -- name: uploader
 SELECT person FROM upload WHERE id = %(id)s;

@@ -8,6 +8,7 @@ from negotiation.outcomes.responses import judge_response
 from negotiation.outcomes.winner import TallyInput
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
+from parley.identity import is_sample
 from parley.issues import Issue
 from parley.options import MEDIATED, Candidate
 from parley.rooms.outcomes import Turnout
@@ -30,9 +31,11 @@ def count_turnout(
     """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
     A vote counts even while its twin doubts it: beside the grid, a drop would point to a private limit.
+    Nobody waits for the invented people of a sample.
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
+    present -= {person for person in present if is_sample(person) and not votes[person].has_responded}
     responses = [judge_response(votes[person], result, is_secret=config.is_secret) for person in present]
     answered = sum(response != "none" for response in responses)
     if config.expected is None or any(reopening.stays_open for reopening in history.list_since_closing(Reopened)):

@@ -263,6 +263,8 @@ class CalendarFeed(Model):
 
     url: str
     """Shown only once. Anybody who has it can read the feed."""
+    notice: str
+    """Markdown to show with it: that it works only on this computer, and what to do."""
 
 
 class CallerOut(Model):
@@ -288,6 +290,8 @@ class CallerOut(Model):
     invitations: list[Invitation]
     people: list[Person] | None
     """Everybody on the server. Only for the local owner."""
+    page: ShownLink
+    """The web page. Append a fragment such as `#/rooms/ID` to link to a view."""
 
 
 class Capacity(Model):
@@ -681,7 +685,7 @@ class ErasureReceipt(Model):
     """What an erasure removed from each store. It contains none of the erased text."""
 
     id: str
-    what: Literal["person", "upload", "memory", "context", "source", "forgotten", "room", "attribution"]
+    what: Literal["person", "upload", "memory", "context", "source", "forgotten", "room", "attribution", "sample"]
     at: datetime
     removed: dict[str, int]
     """Number of removed items, by store or table."""
@@ -1133,6 +1137,8 @@ class LinkOut(Model):
     """An invitation link."""
 
     url: str
+    notice: str
+    """Markdown to show with it: that it works only on this computer, and what to do."""
     qr_code: str
     id: str
     role: Literal["member", "guest"]
@@ -2377,10 +2383,31 @@ class RoundSummary(Model):
     """Set if it closed the room. The last such round is the decision."""
 
 
+class SampleOut(Model):
+    """A sample project, and what to try in it."""
+
+    project: str
+    title: str
+    twins: list[SampleTwin]
+    question: str
+    """Something for the group to decide."""
+
+
+class SampleTwin(Model):
+    """An invented person."""
+
+    uid: str
+    name: str
+    question: str
+    """Something to ask their twin."""
+
+
 class ScannableLink(Model):
     """A link, and its QR code as a data URI."""
 
     url: str
+    notice: str
+    """Markdown to show with it: that it works only on this computer, and what to do."""
     qr_code: str
 
 
@@ -2414,6 +2441,14 @@ class SettingsOut(Model):
 
     llm: LlmOut
     accounts: AccountPolicy
+
+
+class ShownLink(Model):
+    """A link for a person to open or pass on."""
+
+    url: str
+    notice: str
+    """Markdown to show with it: that it works only on this computer, and what to do."""
 
 
 class SignInChoices(Model):

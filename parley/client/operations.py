@@ -330,6 +330,18 @@ class Operations:
         Corrections stay, and nothing forgotten returns.
         """
 
+    @operation("DELETE", "/people/{uid}/sample")
+    def erase_sample(self, uid: str) -> models.ErasureReceipt:
+        """Erase a person's sample project with its people, rooms and messages. Safe to repeat."""
+
+    @operation("GET", "/people/{uid}/sample")
+    def get_sample(self, uid: str) -> models.SampleOut:
+        """Get what a person can try in their sample project."""
+
+    @operation("PUT", "/people/{uid}/sample")
+    def add_sample(self, uid: str) -> models.SampleOut:
+        """Give a person a sample project with three invented colleagues, without an LLM. Safe to repeat."""
+
     @operation("POST", "/people/{uid}/sign-in-links")
     def create_sign_in_link(self, uid: str) -> models.ScannableLink:
         """Create a link that signs you in on another device."""

@@ -181,8 +181,11 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
     with _run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
         for person in people:
             client.put_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
-            upload = client.upload(person=person.id, files=[*map(story.resolve_file, person.files)])
-            client.wait_for_upload(str(upload.upload_id))
+            if person.files:
+                upload = client.upload(person=person.id, files=[*map(story.resolve_file, person.files)])
+                client.wait_for_upload(str(upload.upload_id))
+            else:
+                client.add_entries(person.id, entries=person.entries)
             facts = read_golden_facts(golden or story.folder / "golden.yaml", person.id)
             results += client.run_selftest(person.id, facts=facts)
     return results

@@ -8,15 +8,16 @@ from pydantic import Field
 from memory.notifications.subscriptions import CalendarFeedStore
 from parley.errors import RequestError
 from serving.api.operation import operation, route
-from serving.api.schema import Schema, Uid
+from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
 from serving.notifications.calendar_events import FeedEvent, RoomCalendar, render_icalendar
 from serving.room_index import load_listed_room, query_rooms
+from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
 
 
-class CalendarFeed(Schema):
+class CalendarFeed(ShownLink):
     """A calendar subscription."""
 
     url: str = Field(description="Shown only once. Anybody who has it can read the feed.")
@@ -40,7 +41,8 @@ async def create_calendar_feed(services: Services, access: Access, uid: Uid, bas
     """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
     await services.adapters.registry.get_person(uid)
     secret = await CalendarFeedStore(services.adapters.postgres).renew(uid)
-    return CalendarFeed(url=f"{base_url}/calendar/{secret}.ics")
+    url = f"{find_link_base(services.settings, base_url)}/calendar/{secret}.ics"
+    return CalendarFeed(url=url, notice=write_link_notice(services.settings, url))
 
 
 @route("GET /calendar/{secret}.ics", errors=[404])

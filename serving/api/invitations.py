@@ -20,13 +20,14 @@ from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.api.operation import operation, route
 from serving.api.people import remove_from_project
-from serving.api.schema import Schema, Uid
+from serving.api.projects import refuse_sample
+from serving.api.schema import Schema, ShownLink, Uid
 from serving.api.submissions.ballots import VoteIn, predict_ratings
 from serving.api.submissions.seats import JoinOut, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.auth.tokens import LOCAL_ISSUER
-from serving.runtime.record import find_base_url
+from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
 
 _ASK_SENDER = "Ask whoever sent you the link."
@@ -50,10 +51,9 @@ class LinkIn(Schema):
     days: float = Field(LINK_DAYS, gt=0, le=90, description="How long the link works.")
 
 
-class ScannableLink(Schema):
+class ScannableLink(ShownLink):
     """A link, and its QR code as a data URI."""
 
-    url: str
     qr_code: str
 
 
@@ -153,6 +153,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
     """
     if not (await access.load_rights()).may_invite:
         raise RequestError("You may not make invitation links on this server.", 403, "Ask its operator to allow it.")
+    refuse_sample(id)
     await services.adapters.registry.get_project(id)
     if body.room:
         view = await services.rooms.view(body.room)
@@ -163,7 +164,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
             await services.rooms.submit(view.id, GuestsAdmitted())
 
     link = await services.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
-    return _present_link(link, find_link_base(services.settings, base_url))
+    return _present_link(link, services.settings, base_url)
 
 
 @route("GET /projects/{id}/links", errors=[404, 409])
@@ -175,8 +176,7 @@ async def list_links(services: Services, access: Access, id: Uid, base_url: str)
         own = access.select_own_links(await services.links.list_for_guests(id))
         links = [link for link in links if link.id in own]
 
-    base = find_link_base(services.settings, base_url)
-    return [_present_link(link, base) for link in links]
+    return [_present_link(link, services.settings, base_url) for link in links]
 
 
 @route("DELETE /projects/{id}/links/{link}", status=204, errors=[404, 409])
@@ -293,6 +293,7 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
     One to the project makes you a member: members and planners can then ask your twin and include it in rooms.
     A link for guests only gives you a seat in the rooms to which it leads.
     """
+    refuse_sample(id, uid)
     link = await services.links.get(body.token) if body.token else None
     if link is None:
         await access.require(is_invited("id") | is_member("id"), id=id)
@@ -360,17 +361,9 @@ async def _load_invited_room(link: InvitationLink, room: str, person: str | None
     return view
 
 
-def find_link_base(settings: Settings, base_url: str) -> str:
-    """Return the server's shared or public address if it has one, or else the request's `base_url`.
-
-    This is for links that are shown to the caller. Never use it for e-mail, since the caller controls `base_url`.
-    """
-    return find_base_url(settings) if settings.share or settings.public_url else base_url
-
-
-def _present_link(link: InvitationLink, base: str) -> LinkOut:
-    """Convert a link to its API form, with its URL under `base` and a QR code."""
-    url = f"{base}/#/join/{link.secret}"
+def _present_link(link: InvitationLink, settings: Settings, base_url: str) -> LinkOut:
+    """Convert a link to its API form, with its URL and a QR code."""
+    url = f"{find_link_base(settings, base_url)}/#/join/{link.secret}"
     return LinkOut(
         id=link.id,
         role=link.role,
@@ -378,5 +371,6 @@ def _present_link(link: InvitationLink, base: str) -> LinkOut:
         expires_at=link.expires_at,
         needs_approval=link.needs_approval,
         url=url,
+        notice=write_link_notice(settings, url),
         qr_code=draw_qr_code(url),
     )

@@ -12,7 +12,7 @@ from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.api.notifications import EmailSettingsOut, load_email_settings
 from serving.api.operation import operation, route
-from serving.api.projects import ProjectIn, ProjectOut, describe_project
+from serving.api.projects import ProjectIn, ProjectOut, describe_project, refuse_sample
 from serving.api.schema import Schema, Uid, convert_validation_error
 from serving.api.submissions.seats import vacate_seat
 from serving.auth.access import Access
@@ -97,7 +97,7 @@ async def _load_usage(services: Services, uid: str) -> ModelUsage:
     return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - spent.tokens), today=today, days=days)
 
 
-@route("PUT /projects/{id}", errors=[404], core=True)
+@route("PUT /projects/{id}", errors=[404, 409], core=True)
 @operation(ANY_PERSON)  # The store checks under a lock that the ID is unused or the caller's.
 async def put_project(services: Services, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
     """Create a project or, as its owner, update its title, description and members.
@@ -109,6 +109,7 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
     if not (await access.load_rights()).may_create_projects and not await access.can_access("membership", [id]):
         raise RequestError("You may not create projects on this server.", 403, "Ask its operator to allow it.")
 
+    refuse_sample(id, *body.members)
     project = Project(id=id, title=body.title, members=tuple(body.members))
     caller = access.caller.person
     if caller is None:

@@ -30,7 +30,7 @@ from parley.journal import NewEvent, select_events
 from parley.profile.base import Audience
 from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
-from parley.profile.entries import Change, Statement
+from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.plain_views import widen_plain_view
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
@@ -369,6 +369,16 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
 
     Each replaces any entry about the same thing with the same scope. A narrower or temporary one only stands in for it.
     """
+    saved = await save_entries(uid, body, services)
+    profile = await services.twin(uid).call(TwinMemory.profile, ())
+    entries = [present_entry(entry, profile) for entry in saved]
+    limits = {entry.id for entry in saved if may_cause_conflict(entry.value)}
+    conflicts = await report_conflicts(services, access, uid, limits) if limits else []
+    return EntriesOut(entries=entries, conflicts=conflicts)
+
+
+async def save_entries(uid: str, body: EntriesIn, services: Services) -> list[ProfileEntry]:
+    """Give a twin typed entries in one commit, and return them in order. Raises RequestError (404, 409, 422)."""
     registry = services.adapters.registry
     twin = services.twin(uid)
     now = services.adapters.clock.now()
@@ -382,13 +392,7 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
         replaces=body.replaces,
         sets_audience=all(entry.audience for entry in body.entries),
     )
-    saved = await twin.call(ProfileEditor.save_form, form)
-
-    profile = await twin.call(TwinMemory.profile, ())
-    entries = [present_entry(entry, profile) for entry in saved]
-    limits = {entry.id for entry in saved if may_cause_conflict(entry.value)}
-    conflicts = await report_conflicts(services, access, uid, limits) if limits else []
-    return EntriesOut(entries=entries, conflicts=conflicts)
+    return await twin.call(ProfileEditor.save_form, form)
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:

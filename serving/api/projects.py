@@ -23,6 +23,7 @@ from parley.identity import (
     ProjectId,
     Title,
     derive_id,
+    is_sample,
     new_transaction,
     parse_owner,
     project_address,
@@ -190,6 +191,13 @@ async def change_project(services: Services, access: Access, id: Uid, body: Proj
 
     if body.owner:
         await services.memberships.transfer(id, body.owner)
+
+
+def refuse_sample(*ids: str) -> None:
+    """Raise RequestError (409) if any of these projects or people belongs to a sample, which stays apart."""
+    if any(map(is_sample, ids)):
+        problem = "A sample is only for trying things out: it takes nobody else, and its people stay in it."
+        raise RequestError(problem, 409, "Start a project of your own, with real people.")
 
 
 async def require_member(services: Services, person: str, project: str) -> None:

@@ -43,6 +43,13 @@ class Schema(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
 
+class ShownLink(Schema):
+    """A link for a person to open or pass on."""
+
+    url: str
+    notice: str = Field(description="Markdown to show with it: that it works only on this computer, and what to do.")
+
+
 def _replace_unstorable(text: Any) -> Any:
     """Replace NUL and lone surrogates, which the stores reject, with U+FFFD."""
     return re.sub("[\x00\ud800-\udfff]", "\ufffd", text) if isinstance(text, str) else text

@@ -1,13 +1,11 @@
 """Who is calling, what this server offers, and the built-in sign-in."""
 
 import logging
-import re
 import secrets
 import time
 from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Annotated, Literal, NamedTuple
-from unicodedata import normalize
 
 from pydantic import ConfigDict, Field, ValidationError
 
@@ -16,19 +14,20 @@ from memory.journal.membership import Invitation
 from memory.notifications.addresses import AddressStore
 from negotiation.rules.registry import list_rules
 from parley.errors import RequestError
-from parley.identity import PersonId, Title, derive_id
+from parley.identity import PersonId, Title, derive_id, derive_uid_stem, is_sample
 from parley.llm.traffic import BudgetStatus, LlmState
 from parley.people import Person
 from parley.settings.groups import EMAIL_PATTERN
-from serving.api.invitations import LinkTokenIn, ScannableLink, draw_qr_code, find_link_base, load_invited_rooms
+from serving.api.invitations import LinkTokenIn, ScannableLink, draw_qr_code, load_invited_rooms
 from serving.api.monitoring import probe_llm
 from serving.api.operation import operation, route
-from serving.api.schema import Schema, Uid, convert_validation_error
+from serving.api.schema import Schema, ShownLink, Uid, convert_validation_error
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.notifications.mailer import Mailer, MailError
+from serving.runtime.links import find_link_base, write_link_notice
 from serving.runtime.record import find_base_url
 from serving.services import Services
 
@@ -75,6 +74,7 @@ class CallerOut(Schema):
     projects: list[str] = Field(description="Projects that you can access.")
     invitations: list[Invitation]
     people: list[Person] | None = Field(description="Everybody on the server. Only for the local owner.")
+    page: ShownLink = Field(description="The web page. Append a fragment such as `#/rooms/ID` to link to a view.")
 
 
 class AuthSettingsOut(Schema):
@@ -135,11 +135,12 @@ async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsO
 
 @route("GET /me", core=True)
 @operation(SIGNED_IN)
-async def get_me(services: Services, access: Access) -> CallerOut:
+async def get_me(services: Services, access: Access, base_url: str) -> CallerOut:
     """Get your identity, roles, projects and invitations."""
     caller = access.caller
     adapters = services.adapters
     rights = await access.load_rights()
+    page = f"{find_link_base(services.settings, base_url)}/"
     return CallerOut(
         person=caller.person,
         registered=bool(await adapters.registry.list_people([caller.person or ""])),
@@ -153,6 +154,7 @@ async def get_me(services: Services, access: Access) -> CallerOut:
         projects=[project.id for project in await access.list_projects()],
         invitations=await services.memberships.list_invitations(caller.person or ""),
         people=await adapters.registry.list_people() if caller.owner else None,
+        page=ShownLink(url=page, notice=write_link_notice(services.settings, page)),
     )
 
 
@@ -165,7 +167,8 @@ async def preview_sign_in(services: Services, access: Access, body: LinkTokenIn)
     await services.sessions.check_token(token)
     registry = services.adapters.registry
     people = [await registry.get_person(token.person)] if token.person else await registry.list_people()
-    return SignInChoices(is_setup=token.person is None, people={person.uid: person.name for person in people})
+    names = {person.uid: person.name for person in people if not is_sample(person.uid)}
+    return SignInChoices(is_setup=token.person is None, people=names)
 
 
 @route("POST /auth/session", status=201, errors=[404, 409, 429])
@@ -219,7 +222,7 @@ async def create_sign_in_link(services: Services, access: Access, uid: Uid, base
     if not access.caller.session:  # a token could outlast its expiry
         raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
     url = issue_sign_in_link(services.settings, find_link_base(services.settings, base_url), uid, access.caller.session)
-    return ScannableLink(url=url, qr_code=draw_qr_code(url))
+    return ScannableLink(url=url, notice=write_link_notice(services.settings, url), qr_code=draw_qr_code(url))
 
 
 @route("POST /auth/email", status=204, errors=[404, 409, 429])
@@ -260,10 +263,7 @@ def _make_person(name: str, timezone: str) -> Person:
     The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited.
     Raises RequestError (422) if the name or the time zone is invalid.
     """
-    ascii_name = normalize("NFKD", name).encode("ascii", "ignore").decode()
-    words = re.findall("[a-z0-9]+", ascii_name.lower())
-    stem = "-".join(words)[:40] or "person"
     try:
-        return Person(uid=f"{stem}-{secrets.token_hex(4)}", name=name, timezone=timezone)
+        return Person(uid=f"{derive_uid_stem(name)}-{secrets.token_hex(4)}", name=name, timezone=timezone)
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause

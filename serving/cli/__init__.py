@@ -5,14 +5,13 @@ Commands import their implementation when they run, so `--help` does not load Ra
 
 import atexit
 import gc
-import re
 import sys
 from collections.abc import Sequence
 
 import typer
 
 from parley.system.processes import reduce_garbage_collection
-from serving.cli import experiments, imports, messages, neo4j, server, twins
+from serving.cli import experiments, imports, messages, neo4j, samples, server, twins
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",
@@ -23,6 +22,7 @@ app = typer.Typer(
 )
 for commands in (twins, messages, imports, server, experiments):
     app.add_typer(commands.app)
+app.add_typer(samples.app, name="sample", rich_help_panel=twins.PANEL)
 app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)
 
 
@@ -60,9 +60,7 @@ def _describe_error(error: Exception) -> str | None:
     if isinstance(error, Problem):
         advice = error.what_to_do
         if error.status == 401:
-            advice = "Set PARLEY_TOKEN to a valid access token. See `parley token --help`."
-        elif re.search(r"PUT /people/[^/\s]+(\s|$)", advice):  # The API's advice for an unknown person.
-            advice = "Add them with `parley people add ID`."
+            advice = "Set PARLEY_TOKEN to a valid access token: `export PARLEY_TOKEN=$(parley token 'Your Name')`."
         return f"{error.detail} {advice}".strip() or str(error)
     if isinstance(error, ValidationError):
         return describe_invalid_input(error)

@@ -99,11 +99,6 @@ def open_client(url: str | None) -> "Client":
     return Client(url, token=token, timeouts=Timeouts(request_s=_TIMEOUT_S))
 
 
-def build_page_link(client: "Client", view: str) -> str:
-    """Return the address of a view of the web page, such as `sources` or `rooms/ID`, on the client's server."""
-    return f"{str(client.http.base_url).rstrip('/')}/#/{view}"
-
-
 def describe_costs(*costs: "PricedCost | None") -> Iterator[str]:
     """Yield a line with the total tokens and, if it is known, their price. Yield nothing if no LLM was used."""
     used = [cost for cost in costs if cost and cost.tokens]

@@ -10,6 +10,7 @@ from typer import Argument, Exit, Option, Typer
 
 from parley.extras import require_extra
 from serving.cli.console import Json, build_table, open_client, read_settings, report
+from serving.cli.names import find_person
 
 PANEL = "Demos and evaluation"
 app = Typer()
@@ -23,7 +24,8 @@ def demo(
     story: Annotated[
         str | None,
         Argument(
-            help="barbecue (the default), dating-profile (with an LLM), day-out, task-split, vacation, or a folder."
+            help="barbecue (the default), dating-profile (with an LLM), day-out, task-split, team-lunch, "
+            "vacation, or a folder."
         ),
     ] = None,
     out: Annotated[Path | None, Option(help="Folder for the decision record. Default: out/STORY.")] = None,
@@ -86,6 +88,7 @@ def selftest(
 
     if url or (find_server(read_settings()) and twin not in list_stories()):
         with open_client(url) as client:
+            twin = find_person(client, twin)
             results = client.run_selftest(twin, facts=read_golden_facts(golden, twin) if golden else None)
     else:
         results = check_story_twins(twin, golden)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 from typer import Argument, BadParameter, Exit, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report
+from serving.cli.names import find_person, find_project
 
 if TYPE_CHECKING:
     from serving.cli.uploads import FileImport
@@ -28,7 +29,7 @@ Yes = Annotated[bool, Option("--yes", help="Have the LLM read a large import wit
 @command("import")
 def import_files(
     paths: Annotated[list[Path], Argument(exists=True, readable=False, help="Files or folders.")],
-    person: Annotated[str, Option(help="The ID of the person whose data it is.")],
+    person: Annotated[str, Option(help="The name or ID of the person whose data it is.")],
     project: Annotated[str | None, Option(help="Share the content with this project's members.")] = None,
     dry_run: Annotated[bool, Option("--dry-run", help="Report the contents and cost, and store nothing.")] = False,
     release_to: Annotated[
@@ -43,9 +44,12 @@ def import_files(
     from serving.cli.uploads import FileImport
 
     with open_client(url) as client:
-        result = FileImport(client, person, project, dry_run, release_to or [], since and since.date(), yes)
+        person = find_person(client, person)
+        project = project and find_project(client, project)
+        releases = [find_project(client, title) for title in release_to or ()]
+        result = FileImport(client, person, project, dry_run, releases, since and since.date(), yes)
         result.run(paths, interactive=_is_terminal() and not as_json)
-    _report_import(result, url, as_json=as_json)
+        _report_import(result, url, as_json=as_json)
 
 
 @command()
@@ -68,7 +72,7 @@ def resume_import(
         person = client.get_upload(uploads[0]).person
         result = FileImport(client, person, since=since and since.date(), is_approved=yes)
         result.resume(uploads, interactive=_is_terminal() and not as_json)
-    _report_import(result, url, as_json=as_json)
+        _report_import(result, url, as_json=as_json)
 
 
 @command()
@@ -109,13 +113,14 @@ def undo_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> Non
 
 @command()
 def set_aside(
-    person: Annotated[str, Argument(help="The person's ID.")],
+    person: Annotated[str, Argument(help="The person's name or ID.")],
     try_again: Annotated[bool, Option("--try-again", help="Send it again, also if its notice was dismissed.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
     """Show a person's text that no prompt holds, because the LLM's provider refuses it."""
     with open_client(url) as client:
+        person = find_person(client, person)
         if try_again:
             client.answer_question(person, question="twin:aside", answer="try again")
         notices = [question for question in client.list_questions(person) if question.kind == "aside"]
@@ -127,6 +132,7 @@ def set_aside(
 def dead_letters(person: PersonFilter = None, url: Url = None, as_json: Json = False) -> None:
     """List the jobs that failed permanently, with the reasons."""
     with open_client(url) as client:
+        person = person and find_person(client, person)
         jobs = client.get_ingestion_status(person, limit=0).dead_letters if person else client.get_jobs().dead_letters
     lines = [f"{job.id}  {job.person or '-'}: {job.name} ({job.code}): {job.reason}" for job in jobs]
     report(as_json, jobs, *lines, f"{len(jobs)} failed." + (" To retry: parley redrive ID" if jobs else ""))
@@ -145,6 +151,7 @@ def redrive(
         raise BadParameter("Give either IDs or --all.")
 
     with open_client(url) as client:
+        person = person and find_person(client, person)
         results = [client.redrive(id=job) for job in ids] if ids else [client.redrive(person=person)]
     count = sum(result.redriven for result in results)
     report(as_json, {"redriven": count}, f"{count} queued again.")

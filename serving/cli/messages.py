@@ -7,7 +7,8 @@ from typing import Annotated
 
 from typer import Argument, Typer
 
-from serving.cli.console import Json, Url, build_page_link, open_client, report
+from serving.cli.console import Json, Url, open_client, report
+from serving.cli.names import find_person
 from serving.cli.twins import Person
 
 app = Typer()
@@ -24,6 +25,7 @@ def comment(
 ) -> None:
     """Comment in a room, and read its conversation. The person's twin learns from their comment."""
     with open_client(url) as client:
+        person = find_person(client, person)
         if text is not None:
             client.post_room_message(room, person=person, text=text)
         conversation = client.get_room(room, person=person).conversation
@@ -38,6 +40,7 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
     """Show the questions that wait for a person, and their unread news."""
     lines: list[str] = []
     with open_client(url) as client:
+        person = find_person(client, person)
         questions = client.list_questions(person)
         for question in questions:
             lines.append(question.text)
@@ -45,9 +48,11 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
 
         unread = [notice for notice in client.list_notifications(person).notifications if not notice.read]
         news = [notice for notice in unread if notice.kind not in ("question", "conflict", "seat")]
+        page = client.get_me().page
         for notice in news:
-            link = build_page_link(client, notice.link.removeprefix("#/"))
-            lines += [f"{notice.heading}: {notice.title}", f"  {notice.text}", f"  {link}"]
+            lines += [f"{notice.heading}: {notice.title}", f"  {notice.text}", f"  {page.url}{notice.link}"]
+        if news and page.notice:
+            lines.append(page.notice)
     report(as_json, {"questions": questions, "news": news}, "\n".join(lines) or "Nothing is waiting.")
 
 
@@ -61,5 +66,6 @@ def answer(
 ) -> None:
     """Answer a question in a person's inbox, such as whether to reopen a decision."""
     with open_client(url) as client:
+        person = find_person(client, person)
         receipt = client.answer_question(person, question=question, answer=text)
     report(as_json, receipt, "Answered.")

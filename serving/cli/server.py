@@ -3,17 +3,21 @@
 import asyncio
 import importlib.metadata
 import logging
-import re
 import sys
 import webbrowser
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Exit, Option, Typer, prompt
 
 from serving.cli.console import Json, read_settings, report
+from serving.cli.names import choose_person, is_id
+
+if TYPE_CHECKING:
+    from memory.postgres import Postgres
+    from parley.settings import Settings
 
 PANEL = "Server"
 _UNENCRYPTED = "Connections are not encrypted, so share it only on a network that you trust."
@@ -30,6 +34,7 @@ def serve(
     """Start the server in the background and print its address."""
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
+    from serving.runtime.links import write_link_notice
     from serving.runtime.record import RAY_TOKEN_FILE, find_base_url, find_dashboard
 
     settings = read_settings(share=True) if share else read_settings()
@@ -46,6 +51,8 @@ def serve(
         f"Parley is running at {url} (API reference: {url}/docs).",
         f"Data is stored in {settings.folder}. Stop the server with `parley stop`.",
     ]
+    if notice := write_link_notice(settings, url):
+        lines.insert(1, notice)
     if dashboard := find_dashboard(settings):
         token_file = settings.folder / RAY_TOKEN_FILE
         result |= {"ray_dashboard": dashboard, "ray_token_file": token_file}
@@ -95,16 +102,52 @@ def download(as_json: Json = False) -> None:
 
 @command()
 def sign_in(
-    person: Annotated[str | None, Argument(help="A person's ID. Default: choose a twin, and become operator.")] = None,
+    person: Annotated[str | None, Argument(help="A name or an ID. Default: pick a twin, and become operator.")] = None,
     as_json: Json = False,
 ) -> None:
     """Print a link that signs one browser in, within 15 minutes."""
     from serving.auth.sessions import issue_sign_in_link
+    from serving.runtime.links import write_link_notice
     from serving.runtime.record import find_base_url
 
     settings = read_settings()
-    url = issue_sign_in_link(settings, find_base_url(settings), person)
+    url = issue_sign_in_link(settings, find_base_url(settings), person and _find_account(settings, person))
     report(as_json, {"url": url}, url)
+    if notice := write_link_notice(settings, url):
+        print(notice, file=sys.stderr)
+
+
+def _find_account(settings: "Settings", typed: str) -> str:
+    """Return an ID as it is, and look up a name in the database, which needs no token. Raises ValueError.
+
+    An ID may be meant for somebody new, so it must not give a namesake's account away.
+    """
+    if is_id(typed):
+        return typed
+
+    from memory.journal.registry import Registry
+    from parley.identity import is_sample
+
+    async def load_names() -> dict[str, str]:
+        async with _open_database(settings) as postgres:
+            people = await Registry(postgres).list_people()
+        return {person.uid: person.name for person in people if not is_sample(person.uid)}
+
+    names = asyncio.run(load_names())
+    uid = choose_person(typed, names, "Somebody new joins by an invitation link.")
+    print(f"This is for {names[uid]} ({uid}).", file=sys.stderr)
+    return uid
+
+
+def _open_database(settings: "Settings") -> "Postgres":
+    """Return the server's database, as a context manager. Raises ValueError if it is embedded and not running."""
+    from memory.postgres import Postgres
+    from serving.runtime.embedded_servers import postgres_source
+    from serving.runtime.record import find_server
+
+    if not settings.stores.postgres_url and find_server(settings) is None:
+        raise ValueError("The server is not running. Start it with `parley serve`.")
+    return Postgres(postgres_source(settings))
 
 
 @command()
@@ -114,17 +157,13 @@ def operators(
 ) -> None:
     """List the people who became operators through `parley sign-in`."""
     from memory.accounts.sessions import SessionStore
-    from memory.postgres import Postgres
-    from serving.runtime.embedded_servers import postgres_source
-    from serving.runtime.record import find_server
 
     settings = read_settings()
-    if not settings.stores.postgres_url and find_server(settings) is None:
-        raise ValueError("The server is not running. Start it with `parley serve`.")
+    remove = remove and _find_account(settings, remove)
 
     async def update() -> list[str]:
         """Take the operator role from `remove`, if given, and list the operators. Raises ValueError if they lack it."""
-        async with Postgres(postgres_source(settings)) as postgres:
+        async with _open_database(settings) as postgres:
             sessions = SessionStore(postgres)
             if remove and not await sessions.remove_operator(remove):
                 raise ValueError(f"{remove!r} is not an operator. Run `parley operators` to list their IDs.")
@@ -136,7 +175,7 @@ def operators(
 
 @command()
 def token(
-    name: Annotated[str, Argument(help="A person's ID, or the name of a program.")],
+    name: Annotated[str, Argument(help="A person's name or ID, or an ID for a program.")],
     planner: Annotated[
         list[str] | None, Option(metavar="PROJECT", help="Grant the planner role in a project. Repeatable.")
     ] = None,
@@ -145,15 +184,16 @@ def token(
     as_json: Json = False,
 ) -> None:
     """Create an access token, for a server with built-in sign-in."""
-    from parley.identity import UID_PATTERN
     from serving.auth.tokens import LOCAL_ISSUER, issue_local_token
 
     settings = read_settings()
     projects = planner or []
     if settings.auth.issuer not in (None, LOCAL_ISSUER):
         raise ValueError(f"This server only accepts tokens from {settings.auth.issuer}. Request one there.")
-    if not all(re.fullmatch(UID_PATTERN, identifier) for identifier in (name, *projects)):
-        raise ValueError("Names and project IDs may have up to 64 characters from a-z, 0-9, _ and -.")
+    if not (projects or operator):
+        name = _find_account(settings, name)
+    if not all(map(is_id, (name, *projects))):
+        raise ValueError("Give a program and its projects by ID: up to 64 lower-case letters, digits and hyphens.")
 
     encoded = issue_local_token(settings.folder, name, projects, operator, hours, cluster_key=settings.cluster_key)
     report(as_json, {"token": encoded}, encoded)

@@ -1,6 +1,7 @@
 """Commands that add people, chat with their twins and make decisions."""
 
 import hashlib
+import secrets
 import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -12,7 +13,6 @@ from typer import Argument, Option, Typer, confirm
 from serving.cli.console import (
     Json,
     Url,
-    build_page_link,
     build_table,
     build_text,
     describe_costs,
@@ -20,46 +20,66 @@ from serving.cli.console import (
     report,
     show_spinner,
 )
+from serving.cli.names import choose_person, find_person, find_project, is_id, load_own_name, match_names, require_one
 
 if TYPE_CHECKING:
     from parley.client import Client, models
 
-_PANEL = "Twins and decisions"
+PANEL = "Twins and decisions"
 _PROGRESS_INTERVAL_S = 5
 app = Typer()
-command = partial(app.command, rich_help_panel=_PANEL)
+command = partial(app.command, rich_help_panel=PANEL)
 people = Typer(help="Add and list people.", no_args_is_help=True)
-app.add_typer(people, name="people", rich_help_panel=_PANEL)
+app.add_typer(people, name="people", rich_help_panel=PANEL)
 
-Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
+Person = Annotated[str, Argument(help="The person's name or ID.")]
 
 
 @people.command("add")
 def add_person(
     person: Person,
-    name: Annotated[str | None, Option(help="Display name. Default: the capitalised ID.")] = None,
+    name: Annotated[str | None, Option(help="Display name, if it differs.")] = None,
     alias: Annotated[list[str] | None, Option(help="A name or address in imported files. Repeatable.")] = None,
     timezone: Annotated[str | None, Option(help="IANA time zone. Default: UTC.")] = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
     """Create a person and their twin, or update the given fields of an existing person."""
-    from parley.client import Problem, models
-
     with open_client(url) as client:
-        try:
-            current = client.get_person(person)
-            action = "Updated"
-        except Problem as problem:
-            if problem.status != 404:
-                raise
-            current = models.Person(uid=person, name=person.title())
-            action = "Added"
+        saved, is_new = save_person(client, person, name, alias, timezone)
+    report(as_json, saved, f"{'Added' if is_new else 'Updated'} {saved.name}.")
 
-        saved = client.put_person(
-            person, name=name or current.name, aliases=alias or current.aliases, timezone=timezone or current.timezone
-        )
-    report(as_json, saved, f"{action} {saved.name}.")
+
+def save_person(
+    client: "Client", typed: str, name: str | None = None, aliases: list[str] | None = None, timezone: str | None = None
+) -> tuple["models.PersonOut", bool]:
+    """Update the person with this whole name or ID, or else create them. Return them, and whether they are new."""
+    from parley.client import models
+    from parley.identity import derive_uid_stem, is_sample
+
+    me = client.get_me()
+    known = {person.uid: person.name for person in me.people or () if not is_sample(person.uid)}
+    known |= load_own_name(client)
+    matches = match_names(typed, known)
+
+    if matches:
+        current = client.get_person(require_one(typed, matches, known))
+    elif me.registered:
+        raise ValueError(f"You are signed in as {', '.join(known.values())}. Others join by an invitation link.")
+    elif is_id(typed):
+        current = models.Person(uid=typed, name=typed.title())
+    else:
+        stem = derive_uid_stem(typed)
+        unused = f"{stem}-{secrets.token_hex(2)}" if stem in known else stem
+        current = models.Person(uid=me.person or unused, name=typed)
+
+    saved = client.put_person(
+        current.uid,
+        name=name or current.name,
+        aliases=aliases or current.aliases,
+        timezone=timezone or current.timezone,
+    )
+    return saved, not matches
 
 
 @people.command("list")
@@ -83,6 +103,7 @@ def chat(
 ) -> None:
     """Tell a person's twin something, or ask it a question."""
     with open_client(url) as client:
+        person = find_person(client, person)
         if message is None and sys.stdin.isatty():
             print("Type a message and press Enter. Ctrl-D ends the chat.", file=sys.stderr)
 
@@ -117,7 +138,7 @@ def decide(
     ] = None,
     option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
     title: Annotated[str | None, Option(help="For lists, mail and calendars. Default: from the question.")] = None,
-    project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
+    project: Annotated[str | None, Option(help="A project's title or ID. Default: one for these people.")] = None,
     rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
     wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody has answered.")] = False,
     drop: Annotated[bool, Option("--drop", help="The question asks what to drop or cancel.")] = False,
@@ -134,24 +155,23 @@ def decide(
     if not (participants or project):
         raise ValueError("Say who decides: --with PERSON, or --project for all of its members.")
 
-    project_id = project or _derive_project_id(participants or ())
     candidates = [models.OptionRequest(label=label) for label in option or ()]
     issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
     topics = _parse_topics(about) if about else None
 
     with open_client(url) as client:
-        participants = participants or list(client.get_project(project_id).members)
+        project_id, people = _find_group(client, project, participants or ())
         open_room = partial(
             client.open_room,
             project=project_id,
             question=question,
             title=title,
-            participants=participants,
+            participants=people,
             issues=issues,
             goal="give_up" if drop else None,
             topics=topics,
             rule=rule,
-            expected=len(participants) if wait else None,
+            expected=len(people) if wait else None,
             secret=secret,
         )
 
@@ -161,10 +181,11 @@ def decide(
             except Problem as problem:
                 if project or problem.status not in (403, 404):
                     raise
-                client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
+                client.put_project(project_id, title=", ".join(participants or ())[:100], members=people)
                 room = open_room()
 
-        print(f"Room: {build_page_link(client, f'rooms/{room.room_id}')}", file=sys.stderr)
+        page = client.get_me().page
+        print(f"Room: {page.url}#/rooms/{room.room_id}\n{page.notice}".strip(), file=sys.stderr)
         room = _wait_for_count(client, room.room_id)
     report(as_json, room, *_describe_room(room), *describe_costs(room.you.cost))
 
@@ -179,6 +200,7 @@ def agree(
 ) -> None:
     """Give a person's own yes to what leads in an open room."""
     with open_client(url) as client:
+        person = find_person(client, person)
         option = option or _confirm_leader(_wait_for_count(client, room_id, person))
         client.agree(room_id, person, option=option)
         room = _wait_for_count(client, room_id)
@@ -202,6 +224,22 @@ def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
     if not set(words) <= {"food", "place", "neither"}:
         raise ValueError("--about takes food, place or neither.")
     return [topic for topic in ("food", "place") if topic in words]
+
+
+def _find_group(client: "Client", project: str | None, names: Sequence[str]) -> tuple[str, list[str]]:
+    """Return the IDs of the project in which to ask, and of the people to ask. Raises ValueError for a wrong name."""
+    from parley.identity import is_sample
+
+    if project:
+        found = client.get_project(find_project(client, project))
+        advice = f"Only members of {found.title} can be asked in it."
+        named = [choose_person(name, found.names, advice) for name in names]
+        return found.id, named or list(found.members)
+
+    named = [find_person(client, name) for name in names]
+    if any(map(is_sample, named)):
+        raise ValueError("The sample's people decide only in their own project. Add `--project Sample`.")
+    return _derive_project_id(named), named
 
 
 def _derive_project_id(participants: Sequence[str]) -> str:

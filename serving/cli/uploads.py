@@ -18,7 +18,7 @@ from ingestion.folders import format_path, list_files
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
-from serving.cli.console import build_page_link, build_table, describe_costs, report
+from serving.cli.console import build_table, describe_costs, report
 from serving.cli.estimates import ask_for_period, describe_estimates
 
 _MAX_BATCH_FILES = 200
@@ -77,7 +77,7 @@ class FileImport:
         files = list(self._find_files(paths))
         if not files and not self.files:
             raise ValueError("There are no files to import.")
-        self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if there is no such person.
+        self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if that is not allowed.
 
         batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
         reading: _Reading = "running"
@@ -166,7 +166,8 @@ class FileImport:
             yield from describe_estimates(self.estimates)
             yield f"To read it: parley resume-import {ids}{options} --yes [--since DAY]"
         if self.reviews:
-            yield f"To answer questions or correct the review: {build_page_link(self.client, 'profile/sources')}"
+            page = self.client.get_me().page
+            yield f"To answer questions or correct the review: {page.url}#/profile/sources\n{page.notice}".strip()
             yield f"To undo: parley undo-import {ids}{options}"
         outcome = "stored for search. Reading them waits for you" if self.is_paused else "ingested"
         yield f"{len(parsed)} of {len(self.files)} files {outcome}."

@@ -26,7 +26,7 @@ from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from parley.errors import InvalidEventError, RequestError, ServerError, SyncError, translate_errors
-from parley.identity import parse_owner, person_group, twin_address
+from parley.identity import derive_sample_id, parse_owner, person_group, twin_address
 from parley.ports import FactGraph, MemoryStore
 from parley.settings import BASE_FOLDER, REPOSITORY
 from parley.system.processes import copy_environment
@@ -71,7 +71,8 @@ class Eraser:
             RequestError: The target never existed (404).
         """
         async with self._lock:
-            await self._transact(partial(self._begin, target))
+            for part in await self._list_parts(target):
+                await self._transact(partial(self._begin, part))
             failures = await self._finish()
 
         for (receipt,) in await self._fetch("last_receipt", target=target.key):
@@ -119,6 +120,22 @@ class Eraser:
     async def _transact[T](self, work: Callable[[JournalRewrite], Awaitable[T]]) -> T:
         """Run `work` on a new `JournalRewrite` in one transaction, and return its result."""
         return await self.adapters.postgres.run(lambda connection: work(JournalRewrite(connection)))
+
+    async def _list_parts(self, target: ErasureTarget) -> list[ErasureTarget]:
+        """List what goes with a target, and last the target: a person's sample, and a sample's rooms and people."""
+        if target.what == "person":
+            sample = ErasureTarget(what="sample", of=derive_sample_id(target.of))
+            return [*await self._list_parts(sample), target]
+        if target.what != "sample":
+            return [target]
+        if not await self._fetch("existing_project", project=target.of):
+            return []
+
+        rooms = await self._fetch("rooms_in_project", project=target.of)
+        people = await self._fetch("sample_people", project=target.of)
+        parts = [ErasureTarget(what="room", name=room) for (room,) in rooms]
+        parts += [ErasureTarget(what="person", of=person) for (person,) in people]
+        return [*parts, target]
 
     async def _begin(self, target: ErasureTarget, rewrite: JournalRewrite) -> None:
         """Erase the target from Postgres, and store its receipt and the work left in other stores, if it exists."""
@@ -277,6 +294,8 @@ class Eraser:
 
             for project, changed in pending.projects.items():
                 await self.projector.repair_project(parse_owner(project), changed)
+            if pending.gone_project:  # This empties its graph, unless the ID is in use again by now.
+                await self.projector.rebuild_project(pending.gone_project)
             await self._unload_twins(pending.twins)  # A twin loaded meanwhile has read stale projections.
 
         await self.clear_vectors()

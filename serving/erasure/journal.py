@@ -144,7 +144,7 @@ class JournalErasure:
             await self._erase_target(target)
             return await self._propagate() if self._projects else None
 
-        if target.what == "context":
+        if target.what in ("context", "sample"):
             self._projects = [project_address(target.of)]
         else:
             self._person = target.of or "".join(await rewrite.fetch_ids("uploader", id=target.name))
@@ -174,6 +174,8 @@ class JournalErasure:
                 await self._reattribute_files()
             case "room":
                 await self._erase_room(target.name)
+            case "sample":
+                await self._erase_project(target.of)
             case "context":
                 await self._erase_notes(target.of, target.name or None)
 
@@ -251,7 +253,7 @@ class JournalErasure:
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
 
-        dropped = await rewrite.fetch_all("drop_room", stream=stream)
+        dropped = await rewrite.fetch_all("drop_events", stream=stream)
         rewrite.since = min(ordinal for (ordinal,) in dropped)
         rewrite.removed["journal"] += len(dropped)
         await rewrite.run("drop_stream", stream=stream)
@@ -285,6 +287,18 @@ class JournalErasure:
         rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=asked)
         await rewrite.run("drop_from_audiences", person=person)
         await rewrite.delete_personal_rows(person)
+
+    async def _erase_project(self, project: str) -> None:
+        """Delete a project whose rooms are gone. Files that were shared with it stay with those who uploaded them."""
+        rewrite = self._rewrite
+        stream = project_address(project)
+        await rewrite.fence(await rewrite.fetch_ids("twins_in", projects=[project]))
+        await rewrite.blank(await rewrite.fetch_ids("stream_events", stream=stream))
+        await rewrite.run("drop_events", stream=stream)
+        await rewrite.run("drop_stream", stream=stream)
+        await rewrite.run("detach_project", project=project)
+        rewrite.removed["project"] += await rewrite.run("drop_project", project=project)
+        self._pending.gone_project = project
 
     async def _erase_notes(self, project: str, id: str | None = None) -> None:
         """Erase one of a project's notes with those that it replaced, or all its notes if `id` is None."""

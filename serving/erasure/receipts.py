@@ -7,14 +7,16 @@ from pydantic import BaseModel, Field
 
 from parley.records import Value
 
-type ErasureKind = Literal["person", "upload", "memory", "context", "source", "forgotten", "room", "attribution"]
+type ErasureKind = Literal[
+    "person", "upload", "memory", "context", "source", "forgotten", "room", "attribution", "sample"
+]
 
 
 class ErasureTarget(Value):
     """What to erase.
 
     Attributes:
-        of: The person's UID, or the project's ID for `context`. Empty for an upload or a room.
+        of: The person's UID, or the project's ID for `context` and `sample`. Empty for an upload or a room.
         name: The item's ID. Empty for a person, or for all of a project's notes.
     """
 
@@ -52,6 +54,7 @@ class PendingErasure(BaseModel):
 
     Attributes:
         gone: Whether `person` is erased entirely.
+        gone_project: The ID of a project that is erased entirely.
         streams: For each twin stream, the IDs of its changed events.
         twins: Addresses of the twins to unload.
         projects: The IDs of the other changed or deleted events, by their project's address and their stream.
@@ -62,6 +65,7 @@ class PendingErasure(BaseModel):
 
     person: str | None = None
     gone: bool = False
+    gone_project: str | None = None
     streams: dict[str, list[str]] = {}
     twins: list[str] = []
     projects: dict[str, dict[str, list[str]]] = {}

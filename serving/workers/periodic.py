@@ -29,7 +29,7 @@ from parley.clock import SystemClock
 from parley.errors import LlmError, RequestError, ServerError, SyncError
 from parley.events.chat import SessionSummarised
 from parley.events.imports import Revision
-from parley.identity import derive_id, new_transaction, project_group, twin_address
+from parley.identity import derive_id, is_sample, new_transaction, project_group, twin_address
 from parley.journal import NewEvent
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -113,6 +113,8 @@ async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) 
     """
     store = MetricsStore(postgres)
     for person, version in await store.list_untested():
+        if is_sample(person):
+            continue
         try:
             with bind_cause(Cause(person, max_share=_BUDGET_SHARE)):
                 results = await _test_twin(twins.twin(person), journal)

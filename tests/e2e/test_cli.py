@@ -66,3 +66,11 @@ def test_agree_shows_what_leads_and_asks(parley: Parley, monkeypatch: pytest.Mon
     assert "Waiting for 1 more person." in parley(f"agree cli-eva {room}")
     assert "Decided: pizza." in parley(f"agree cli-finn {room} --option {opened['result']['winner']['id']}")
     assert "nothing to agree to" in parley(f"agree cli-finn {room}", 2)
+
+
+def test_commands_take_the_name_that_was_added(parley: Parley) -> None:
+    assert parley("people add 'Émeric Valdo'") == "Added Émeric Valdo.\n"
+    assert parley("people add 'émeric valdo'") == "Updated Émeric Valdo.\n"
+    assert "plums" in parley("chat Émeric 'I love plums.'")
+    assert "Did you mean Émeric Valdo?" in parley("inbox 'Emerik Valdo'", 2)
+    assert "no project called 'Plum club'" in parley("decide 'Tea or coffee?' --project 'Plum club'", 2)

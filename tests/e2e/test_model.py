@@ -20,6 +20,7 @@ from tests.e2e.server import (
     summarise_entry,
     wait_for,
 )
+from tests.e2e.stores import expedite_job
 from tests.e2e.sushi_model import BUDGET, LIKES_SUSHI, NO_RAW_FISH, VALUE, Model
 from tests.fakes.model_endpoint import ModelEndpoint
 
@@ -345,3 +346,11 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
     wait_for(lambda: VALUE in str(client.profile(ana)["summary"]), "the account is written again")
     [written] = client.api.get_profile(ana).summary.account
     assert VALUE not in str(client.api.correct_summary(ana, remove=written.id).summary)
+
+
+def test_a_sample_costs_nothing_to_add(client: ApiClient, endpoint: ModelEndpoint, model_server: RunningServer) -> None:
+    start = len(endpoint.requests)
+    sample = client.api.add_sample(client.create_person("thrifty"))
+    client.wait_for_jobs()
+    assert endpoint.requests[start:] == []
+    assert not expedite_job(model_server, f"write_values/{sample.twins[0].uid}")

@@ -17,7 +17,7 @@ from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 
 
 def test_all_bundled_stories_are_covered() -> None:
-    assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "vacation"]
+    assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "team-lunch", "vacation"]
 
 
 def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
@@ -79,6 +79,10 @@ def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> 
     room, _ = run_and_check("task-split", server.url, tmp_path)
     assert room.result
     assert not room.result.provisional
+
+
+def test_the_sample_also_runs_as_a_story(server: RunningServer, tmp_path: Path) -> None:
+    run_and_check("team-lunch", server.url, tmp_path)
 
 
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:

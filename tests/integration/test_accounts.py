@@ -19,7 +19,7 @@ from memory.notifications.addresses import AddressStore
 from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.errors import RequestError
-from parley.identity import new_transaction
+from parley.identity import derive_sample_id, new_transaction
 from parley.people import Person
 
 
@@ -154,3 +154,9 @@ async def test_refused_files_are_not_kept(
     await accounts.set_policy((await accounts.load_policy()).replace(server_storage_mb=0))
     assert [await upload(b"note"), await upload(b"another")] == [202, 507]
     assert len(folder.list_keys()) == 2
+
+
+async def test_a_setup_link_does_not_sign_in_a_sample_person(ana: User) -> None:
+    invented = Person(uid=f"{derive_sample_id(ana.uid)}-nadia", name="Nadia")
+    with pytest.raises(RequestError, match="person of the sample"):
+        await ana.sessions.start(ana.issue(person=None), invented, is_new=True)

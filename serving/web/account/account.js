@@ -1,5 +1,6 @@
 // The account view: name, calendar feed, export, import and erasure.
 
+import { renderLinkNotice } from "../invitations/share.js";
 import { del, download, fieldProblem, post, put, upload } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
@@ -83,11 +84,10 @@ function renderDetailsForm(me) {
 function renderFeed(me) {
   const output = h("div");
   const create = async () => {
-    const url = input("feed", {
-      readonly: true,
-      value: (await post("/people/{uid}/calendar-feed", { uid: me.uid })).url,
-    });
-    fill(output, field("Your feed link", url, "Shown only now. In your calendar, choose “subscribe” or “from URL”."));
+    const feed = await post("/people/{uid}/calendar-feed", { uid: me.uid });
+    const url = input("feed", { readonly: true, value: feed.url });
+    const hint = "Shown only now. In your calendar, choose “subscribe” or “from URL”.";
+    fill(output, h(".stack", field("Your feed link", url, hint), renderLinkNotice(feed)));
     url.select();
   };
   return h(".stack", actions(button("Create a feed link", create)), output);

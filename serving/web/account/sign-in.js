@@ -1,7 +1,7 @@
 // The ways to sign in, the view that a sign-in link opens, and a person's devices.
 
 import { askQuestion, questionField } from "../question/ask.js";
-import { renderCopyableLink, renderQrCode } from "../invitations/share.js";
+import { renderCopyableLink, renderLinkNotice, renderQrCode } from "../invitations/share.js";
 import { del, post, token } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
@@ -18,6 +18,7 @@ import {
   submitButton,
   toast,
 } from "../lib/widgets.js";
+import { openSample } from "../projects/sample.js";
 import { getTimezone, signIn, signOut } from "./session.js";
 
 /** @import { Problem } from "../lib/api.js" */
@@ -31,14 +32,17 @@ export const nameField = (hint) =>
   );
 
 /**
- * A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`.
- * @param {(name: string) => Promise<unknown>} create @param {string} next
+ * A newcomer's name and first question. `create(name)` registers them, and returns their UID.
+ * Without a question they go to `next`.
+ * @param {(name: string) => Promise<string>} create @param {boolean} offersSample @param {string} next
  */
-export function renderRegistration(create, next = "#/profile") {
+export function renderRegistration(create, offersSample, next = "#/profile") {
+  let uid = ""; // A second attempt must not register them again.
   /** @param {Fields} data */
   const start = async (data) => {
-    await create(data.get("name").trim());
-    if (data.get("question").trim()) askQuestion(data.get("question"));
+    uid ||= await create(data.get("name").trim());
+    if (data.has("sample")) await openSample(uid);
+    else if (data.get("question").trim()) askQuestion(data.get("question"));
     else navigate(next);
   };
   return form(
@@ -48,7 +52,10 @@ export function renderRegistration(create, next = "#/profile") {
       required: false,
       hint: "You get a link to send around. Leave it empty to set up your twin first.",
     }),
-    submitButton("Get started"),
+    actions(
+      h("button.primary", "Get started"),
+      offersSample && h("button", { name: "sample" }, "Try a sample project"),
+    ),
   );
 }
 
@@ -121,8 +128,11 @@ export const signInView = ({ id }) =>
 /** @param {string} id @param {Api.SignInChoices} choices */
 function renderChoices(id, { is_setup, people }) {
   /** @param {Partial<Api.SignInIn>} body */
-  const start = (body) =>
-    post("/auth/session", { body: { token: id, timezone: getTimezone(), ...body } }).then(token.drop);
+  const start = async (body) => {
+    const { uid } = await post("/auth/session", { body: { token: id, timezone: getTimezone(), ...body } });
+    token.drop();
+    return uid;
+  };
   /** @param {string} person */
   const continueAs = async (person) => {
     await start({ person });
@@ -139,7 +149,7 @@ function renderChoices(id, { is_setup, people }) {
       button(`Continue as ${name}`, () => continueAs(uid), { class: "primary" }),
     );
   }
-  const registration = renderRegistration((name) => start({ name }));
+  const registration = renderRegistration((name) => start({ name }), known.length === 0);
   /** @param {[string, string]} entry @param {number} index */
   const choice = ([uid, name], index) => button([personBadge(name, index), h("small.uid", uid)], () => continueAs(uid));
   return h(
@@ -183,6 +193,7 @@ export function renderDevices(me) {
         ".stack",
         h("p", h("b", "Let nobody else see this: it signs in as you.")),
         h("p", "Scan the code with your other device. It works once, for 15 minutes."),
+        renderLinkNotice(link),
         renderQrCode(link),
         renderCopyableLink("Sign-in link", link),
       ),

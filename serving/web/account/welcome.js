@@ -55,7 +55,7 @@ function renderFirstStep(me, title) {
   if (me.owner || me.person)
     return [
       h("h2", title),
-      renderRegistration((name) => createPerson(me, name), next),
+      renderRegistration((name) => createPerson(me, name), me.may_create_projects && me.projects.length === 0, next),
       me.people?.length > 0 && renderPersonSwitcher("Or continue as", me.people),
     ];
   return [

@@ -15,6 +15,10 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { formatDate } from "../lib/format.js";
+import { renderMarkdown } from "../lib/markdown.js";
+
+/** What to know about a link that works only on this computer. @param {Api.ShownLink} link */
+export const renderLinkNotice = ({ notice }) => notice !== "" && h(".inset", renderMarkdown(notice));
 
 /** @param {string} label @param {Api.ScannableLink} link @param {Child[]} buttons */
 export function renderCopyableLink(label, { url }, ...buttons) {
@@ -39,7 +43,8 @@ export const renderQrCode = ({ qr_code }) => h("img.qr-code", { src: qr_code, al
  * @param {string} subject @param {Api.ScannableLink} link
  */
 function showQrCode(subject, link) {
-  const poster = openDialog(subject, renderQrCode(link), h("p", "Scan this with your phone’s camera to take part."));
+  const advice = renderLinkNotice(link) || h("p", "Scan this with your phone’s camera to take part.");
+  const poster = openDialog(subject, renderQrCode(link), advice);
   poster.classList.add("poster");
 }
 
@@ -95,14 +100,7 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
     const link = links.find(({ role, rooms }) => (room ? rooms.includes(room) : role === "member"));
     fill(
       element,
-      me.owner &&
-        h(
-          "p.inset",
-          h("b", "Links work only on this computer for now. "),
-          "To let friends answer on their phones, run ",
-          h("code", "parley serve --share"),
-          ". You keep your twin and your rooms.",
-        ),
+      renderLinkNotice(link ?? me.page),
       !link && warning && h("p", warning),
       link
         ? renderLink(link)

@@ -18,6 +18,7 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { editProject, ownsProject } from "./projects.js";
+import { isSample } from "./sample.js";
 
 /** @param {Session} me @param {Api.ProjectDetails} project @param {Action} load */
 export function renderMembers(me, project, load) {
@@ -39,6 +40,7 @@ export function renderMembers(me, project, load) {
     h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),
     h(
       ".actions.corrections",
+      { hidden: isSample(id) },
       isOwner && [
         quietButton("Edit project", () => editProject(me, project)),
         others.length > 0 && quietButton("Remove somebody", () => removePerson(id, others, load)),

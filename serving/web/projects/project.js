@@ -17,6 +17,7 @@ import { renderInviteButton, renderMembers } from "./members.js";
 import { createMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
 import { ownsProject } from "./projects.js";
+import { isSample, renderSampleGuide } from "./sample.js";
 
 const POLL_SECONDS = 4;
 const LATEST_ROOMS = 20;
@@ -27,9 +28,10 @@ const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Lunch: pizza, sushi 
 export async function projectView(context) {
   const { me, id, signal } = context;
   const first = await loadHome(me, id);
-  const [messages, notes] = await Promise.all([
+  const [messages, notes, guide] = await Promise.all([
     createMessages(context, first.project.members, ownsProject(me, first.project)),
     renderContext(id),
+    isSample(id) && renderSampleGuide(me, first.project),
   ]);
   const heading = h("header.project-heading");
   const waiting = h("div");
@@ -47,7 +49,7 @@ export async function projectView(context) {
     redraw(waiting, news.waiting, () => news.waiting.length > 0 && renderWaiting(news.waiting));
     redraw(members, project, () => renderMembers(me, project, reload));
     redraw(planners, project, () => renderPlanners(project, ownsProject(me, project), reload));
-    asking.examples.hidden = rooms.length > 0;
+    asking.examples.hidden = rooms.length > 0 || isSample(id);
 
     const isReading = tabs.getSelected() === "conversation";
     const hasUnread = news.first_unread !== null;
@@ -69,7 +71,7 @@ export async function projectView(context) {
 
   await show(first);
   poll(reload, () => POLL_SECONDS, signal);
-  return h(".project.stack", heading, waiting, asking.element, renderChoiceOffer(me, id), tabs.element);
+  return h(".project.stack", heading, waiting, guide, asking.element, renderChoiceOffer(me, id), tabs.element);
 }
 
 /** @param {Session} me @param {string} id */
@@ -93,7 +95,7 @@ function renderHeading(me, project) {
     actions(
       renderFaces(Object.values(names)),
       isAlone && h("small", "Only you so far"),
-      ownsProject(me, project) && renderInviteButton(me, project),
+      ownsProject(me, project) && !isSample(project.id) && renderInviteButton(me, project),
     ),
   ];
 }

@@ -16,6 +16,7 @@ import {
 import { renderFaces, withSearch } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 import { listGuestRooms, renderGuestRooms } from "./guest-rooms.js";
+import { isSample, renderSampleOffer } from "./sample.js";
 
 /** @param {Session} me @param {Api.ProjectSummary} project */
 export const ownsProject = (me, { owner }) => me.owner || owner === me.uid;
@@ -46,6 +47,7 @@ export async function projectListView({ me }) {
         mine.map((project) => renderProjectCard(project, news[project.id])),
       ),
       isEmpty && renderNoProjects(me),
+      isEmpty && me.may_create_projects && renderSampleOffer(me),
       renderGuestRooms(guestRooms),
     ),
   );
@@ -99,7 +101,7 @@ function renderInvitation(me, { id, title }) {
 export function editProject(me, { id, title = "", description = "", members = [], invited = [] } = {}) {
   const isNew = !id;
   const next = id ? "projects" : "sharing";
-  const choices = (me.people ?? []).filter(({ uid }) => uid !== me.uid);
+  const choices = (me.people ?? []).filter(({ uid }) => uid !== me.uid && !isSample(uid));
   /** @param {Fields} data */
   const save = async (data) => {
     const invitees = splitItems(data.get("invited") ?? "", ",");

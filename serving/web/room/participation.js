@@ -1,6 +1,7 @@
 // A room's people: who has a seat, who asks for one, and the invitation link.
 
 import { renderInvitationLink } from "../invitations/share.js";
+import { isSample } from "../projects/sample.js";
 import { renderQuestion } from "../notifications/questions.js";
 import { del, get, poll, put } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
@@ -46,7 +47,7 @@ export function createParticipation(showsLink) {
   const update = (state) => {
     const { me, room_id, project, participants, config, status } = state;
     const mayAct = isActive(state) && me.uid && me.projects.includes(project);
-    const mayInvite = mayAct && state.may_manage;
+    const mayInvite = mayAct && state.may_manage && !isSample(state.project);
     const maySit = mayAct && !me.owner && config.open_to_members && !Object.hasOwn(state.names, me.uid);
     invitation.present(mayInvite, status === "open" && showsLink);
     people.present(isActive(state), false);

@@ -35,3 +35,37 @@ def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, cl
     tab.page.get_by_role("radiogroup", name="Sushi").get_by_role("radio", name="Yes").check()
     tab.press("Reopen and send my answer")
     expect(tab.decision).to_contain_text("Sushi", ignore_case=True)
+
+
+def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    tab.open_as(client.create_person("sam-page", "Sam"), f"{server.url}/#/projects")
+    tab.press("Try a sample project")
+    tab.expect_text("Try it out")
+    tab.check_layout("sample")
+
+    tab.press("Talk to Nadia")
+    dialog = tab.page.get_by_role("dialog")
+    tab.press("Send", dialog)
+    expect(dialog.get_by_role("log")).to_contain_text("sushi")
+    tab.check_layout("sample-chat")
+    tab.press("Close")
+
+    tab.press("Remove the sample")
+    tab.expect_text("See how it works")
+    assert client.api.list_projects("sam-page") == []
+
+
+def test_a_local_link_says_so_and_knows_a_friend_again(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    host = client.create_person("host-again")
+    friend = client.create_person("friend-again")
+    project = client.create_project("again", host)
+    first = client.api.open_room(project=project, question="Tea or coffee?", expected=2)
+    link = client.api.create_link(project, room=first.room_id)
+    assert "only on this computer" in link.notice
+
+    client.api.join_project(project, friend, token=link.url.rpartition("/")[2])
+    client.api.close_room(first.room_id)
+    client.wait_for_result(first.room_id)
+    second = client.api.open_room(project=project, question="Cake or pie?", expected=2, follows=first.room_id)
+    tab.open_as(friend, link.url)
+    expect(tab.page).to_have_url(f"{server.url}/#/rooms/{second.room_id}")

@@ -53,7 +53,11 @@ def test_json_is_the_only_output(command: str, key: str, capsys: pytest.CaptureF
 
 @pytest.mark.parametrize(
     ("command", "message"),
-    [("demo picnic", "Unknown story"), ("token Ana!", "up to 64 characters"), ("backup unused.tar.gz", "no data in")],
+    [
+        ("demo picnic", "Unknown story"),
+        ("token Bot! --operator", "lower-case letters"),
+        ("backup unused.tar.gz", "no data in"),
+    ],
 )
 def test_expected_error_is_one_line(command: str, message: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_cli(command.split()) == 2

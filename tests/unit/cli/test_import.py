@@ -17,7 +17,7 @@ from tests.cli import run_cli
 
 @dataclass
 class FakeServer:
-    """Accepts every upload. `details` is added to each file's status; `vanishing` is deleted at the first request."""
+    """Accepts every upload. `details` is added to each file's status; `vanishing` is deleted once it is listed."""
 
     uploads: list[list[str]] = field(default_factory=list)
     vanishing: list[Path] = field(default_factory=list)
@@ -25,9 +25,14 @@ class FakeServer:
     skipped: list[str] = field(default_factory=list)
 
     def respond(self, request: httpx.Request) -> dict[str, Any]:
-        while self.vanishing:
+        while self.vanishing and request.url.path != "/me":
             self.vanishing.pop().unlink()
         path = request.url.path
+        if path == "/me":
+            rights = dict.fromkeys(("owner", "operator", "may_create_projects", "may_invite"), True)
+            lists = {name: [] for name in ("plans", "awaiting_admission", "projects", "invitations")}
+            known = {"people": [{"uid": "ana", "name": "Ana"}], "page": {"url": "http://parley.test/", "notice": ""}}
+            return {"person": None, "registered": False, "planner_id": None} | rights | lists | known
         if path == "/upload":
             names = re.findall(r'filename="(.*?)"', body := request.read().decode())
             assert body.count("I love plums.") == len(names)

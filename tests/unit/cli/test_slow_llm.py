@@ -13,7 +13,8 @@ from tests.cli import run_cli
 def client(monkeypatch: pytest.MonkeyPatch) -> MagicMock:
     client = MagicMock(spec=Client)
     client.__enter__.return_value = client
-    client.http = MagicMock(base_url="http://parley.test/")
+    client.get_me.return_value.page = models.ShownLink(url="http://parley.test/", notice="")
+    client.get_me.return_value.people = [models.Person(uid="ana", name="Ana")]
     monkeypatch.setattr("serving.cli.twins.open_client", lambda _: client)
     monkeypatch.setenv("TERM", "xterm")
     return client

@@ -163,7 +163,7 @@ def test_an_answer_points_to_no_page_and_promises_no_retry(message: str) -> None
         (lambda: Twin("Ana", " "), ValueError, "is empty"),
         (lambda: Twin("Ana", ["I love pizza."]), TypeError, "not a list"),
         (lambda: Twin("Ana", Path("missing.md")), FileNotFoundError, "missing.md"),
-        (lambda: Twin("Ana", timezone="Mars"), ValueError, "not an IANA time zone"),
+        (lambda: Twin("Ana", timezone="Mars"), ValueError, "Check the time zone. Not an IANA time zone"),
         (lambda: Twin("Ana").ask(""), ValueError, "Give a message"),
         (lambda: decide(DINNER, []), ValueError, "at least one twin"),
         (lambda: decide(DINNER, Twin("Ana")), TypeError, "as a list"),

@@ -201,7 +201,7 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"metrics": {"x": lambda trial: 0}}, "top level of a module"),
         ({"metrics": {"mean": "lab:name"}}, "already a column"),
         ({"sweep": {"policy.score": [1]}}, "no variant has policy.score"),
-        ({"sweep": {"size": [3, 1]}}, "size=1: size"),
+        ({"sweep": {"size": [3, 1]}}, "size=1: Check the size"),
         ({"sweep": {"seed": [1, 1]}}, "repeats a value"),
         ({"sweep": {"rule": ["star"]}, "what_if": {"x": {"rule": "borda"}}}, "in both"),
     ],

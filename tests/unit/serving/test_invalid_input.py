@@ -58,7 +58,7 @@ def list_refusals(operation: Operation[..., Any]) -> Iterator[str]:
 def test_every_operation_refuses_in_plain_words() -> None:
     refusals = {refusal for _, operation in list_routes() for refusal in list_refusals(operation)}
     assert len(refusals) > 300
-    assert list(filter(JARGON.search, refusals)) == []
+    assert "\n".join(filter(JARGON.search, refusals)) == ""
 
 
 def test_every_tool_refuses_in_plain_words() -> None:
@@ -71,7 +71,7 @@ def test_every_tool_refuses_in_plain_words() -> None:
                 except RequestError as error:
                     refusals.add(describe_error(error))
     assert len(refusals) > 100
-    assert list(filter(JARGON.search, refusals)) == []
+    assert "\n".join(filter(JARGON.search, refusals)) == ""
 
 
 def test_an_error_in_a_list_says_which_item() -> None:

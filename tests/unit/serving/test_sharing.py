@@ -13,6 +13,7 @@ from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, read_sign_in
 from serving.auth.tokens import TokenVerifier, issue_local_token
 from serving.http.authentication import build_session_middleware
 from serving.http.gate import OriginPolicy
+from serving.runtime.links import write_link_notice
 
 
 @pytest.mark.parametrize(("scheme", "bound"), [("http", "0.0.0.0"), ("https", "127.0.0.1")])
@@ -57,3 +58,23 @@ async def test_nodes_with_their_own_folders_accept_each_others_sign_ins(tmp_path
     assert read_sign_in_token(worker, issue_sign_in_link(head, "", "ana").rpartition("/")[2]).person == "ana"
     verifier = TokenVerifier(worker.auth, worker.folder, cluster_key=worker.cluster_key)
     assert (await verifier.verify(issue_local_token(head.folder, "ana", cluster_key=head.cluster_key))).person == "ana"
+
+
+@pytest.mark.parametrize(
+    ("settings", "advice"),
+    [
+        ({}, "run `parley serve --share`, sign in"),
+        ({"serve": {"host": "0.0.0.0", "published_locally": True}}, "Serve over TLS"),
+        ({"share": True, "public_url": "http://localhost:8000"}, "remove the setting `PARLEY_PUBLIC_URL`"),
+        ({"share": True, "serve": {"host": "127.0.0.1"}}, "remove the setting `PARLEY_SERVE__HOST`"),
+        ({"share": True}, "Connect the computer to a network"),
+    ],
+)
+def test_a_local_link_names_what_keeps_it_local(settings: dict[str, object], advice: str) -> None:
+    assert advice in write_link_notice(load_settings(**settings), "http://127.0.0.1:8000/#/join/x")
+
+
+def test_only_a_local_link_has_a_notice() -> None:
+    local = ["localhost", "app.localhost", "[::1]", "0.0.0.0", "127.0.1.1"]
+    hosts = [*local, "192.168.1.7", "localhost.example"]
+    assert [host for host in hosts if write_link_notice(load_settings(), f"http://{host}:8000/")] == local

@@ -1,0 +1,72 @@
+// The sample project: its offer, what to try in it, and a chat with one of its twins.
+
+import { del, get, path, post, put } from "../lib/api.js";
+import { h, navigate, randomId } from "../lib/dom.js";
+import { renderMarkdown } from "../lib/markdown.js";
+import { actions, button, field, form, input, openDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
+import { askQuestion } from "../question/ask.js";
+
+/** Whether a project or a person belongs to a sample, as `is_sample` on the server. @param {string} id */
+export const isSample = (id) => id.startsWith("_sample-");
+
+/** Add a person's sample, or complete it, and go there. @param {string} uid */
+export async function openSample(uid) {
+  const { project } = await put("/people/{uid}/sample", { uid });
+  navigate(path`#/projects/${project}`);
+}
+
+/** @param {Session} me */
+export const renderSampleOffer = (me) =>
+  h(
+    ".card.stack",
+    h("h2", "See how it works"),
+    h("p", "Talk to the twins of three invented colleagues, and settle lunch with them. One tap removes it again."),
+    actions(button("Try a sample project", () => openSample(me.uid))),
+  );
+
+/** @param {Session} me @param {Api.ProjectDetails} project */
+export async function renderSampleGuide(me, { id, members }) {
+  if (isSample(me.uid)) return null; // The local owner is looking through an invented person’s eyes.
+  const { twins, question } = await get("/people/{uid}/sample", { uid: me.uid });
+  const remove = async () => {
+    await del("/people/{uid}/sample", { uid: me.uid });
+    toast("The sample is removed. Your own twin stays.");
+    navigate("#/projects");
+  };
+  const steps = [
+    h("p", "Your colleagues are invented. Their twins tell you only what the group may hear."),
+    actions(twins.map((twin) => button(`Talk to ${twin.name}`, () => openChat(me, id, twin)))),
+    h("p", `Then let them debate: “${question}”`),
+  ];
+  const isComplete = twins.every(({ uid }) => members.includes(uid));
+  return h(
+    ".card.stack",
+    h("h2", "Try it out"),
+    isComplete ? steps : h("p", "Some of its people are missing."),
+    actions(
+      isComplete
+        ? button("Ask this question", () => askQuestion(question, id), { class: "primary" })
+        : button("Add them", () => openSample(me.uid), { class: "primary" }),
+      quietButton("Remove the sample", remove),
+    ),
+  );
+}
+
+/** @param {Session} me @param {string} project @param {Api.SampleTwin} twin */
+function openChat(me, project, { uid, name, question }) {
+  const session_id = randomId();
+  const log = h(".stack", { role: "log" });
+  const box = input("message", { required: true, maxlength: 8000, value: question });
+  const send = async () => {
+    const body = { message: box.value, asker: me.uid, project, session_id };
+    const { answer } = await post("/twin/{uid}/chat", { uid, stream: false, body });
+    log.append(h("p", { dir: "auto" }, h("b", body.message)), renderMarkdown(answer));
+    box.value = "";
+    box.scrollIntoView({ block: "nearest" });
+  };
+  const thinking = h("small.thinking", "The twin is thinking…");
+  openDialog(
+    `${name}’s twin`,
+    h(".stack", log, form(send, field("Your question", box), submitButton("Send"), thinking)),
+  );
+}
