@@ -1,5 +1,6 @@
 """Build the configuration of a new room, from a question or from a whole plan."""
 
+from functools import partial
 from statistics import mode
 
 from negotiation.config import (
@@ -11,7 +12,7 @@ from negotiation.config import (
     make_parse_request,
 )
 from negotiation.context.reader import ContextReader, build_context, fit_prompt, inherit_context, list_decision_ids
-from negotiation.parsing.interface import ParsedQuestion, QuestionParser
+from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.reading import parse_plan
 from parley.context import UNCHECKED_DECISIONS, ContextSource
@@ -22,12 +23,13 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from parley.system.log import bind_scope
 from serving.project_context import DecisionQuery, add_unnamed
+from serving.readings import ReusingParser
 from serving.services import Services
 
 _MAX_CONTEXT_NOTES = 50
 
 
-async def configure_room(room: str, request: RoomRequest, parser: QuestionParser, services: Services) -> RoomConfig:
+async def configure_room(room: str, request: RoomRequest, parser: ReusingParser, services: Services) -> RoomConfig:
     """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 422).
 
     `room` is the room's ID. If the question submits, revises or asks about a plan, the room reviews that plan.
@@ -38,7 +40,7 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     with bind_scope(project=request.project):
         parsed = await parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
-        return await _configure_proposal(request, environment, parsed, services)
+        return await _configure_proposal(request, environment, parsed, parser, services)
 
     config = build_room_config(request, environment, parsed)
     if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
@@ -50,7 +52,12 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
 
 
 async def configure_plan(
-    room: str, request: RoomRequest, plan: PlanRequest, previous: RoomQuestion | None, services: Services
+    room: str,
+    request: RoomRequest,
+    plan: PlanRequest,
+    previous: RoomQuestion | None,
+    services: Services,
+    parser: ReusingParser | None = None,
 ) -> RoomConfig:
     """Parse a plan, and build the configuration of the room in which the twins review it.
 
@@ -59,9 +66,16 @@ async def configure_plan(
     Args:
         room: The room's ID.
         previous: The question of the room that reviewed the plan's previous version, if this is a revision.
+        parser: Carries the plan's reading from a preview to its room.
     """
     environment = await _load_environment(room, request, services)
-    parsed = await parse_plan(plan, make_parse_request(request, environment), services.adapters.model, previous)
+    parse_request = make_parse_request(request, environment)
+    read = partial(parse_plan, plan, model=services.adapters.model, previous=previous)
+    if parser:
+        parsed = await parser.reuse(parse_request, read, key=f"plan after {previous and previous.room}")
+    else:
+        parsed = await read(parse_request)
+
     config = _build_review_config(request, environment, parsed)
     if previous:
         reviewed = await services.rooms.view(previous.room)
@@ -131,7 +145,11 @@ async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironme
 
 
 async def _configure_proposal(
-    request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion, services: Services
+    request: RoomRequest,
+    environment: RoomEnvironment,
+    parsed: ParsedQuestion,
+    parser: ReusingParser,
+    services: Services,
 ) -> RoomConfig:
     """Configure the review of a plan that a question submits, revises or asks for feedback on.
 
@@ -139,10 +157,10 @@ async def _configure_proposal(
     """
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, services)
     if parsed.intent != "feedback":
-        request = request.replace(title=request.title or parsed.title)
-        title = request.title or (previous.issues[0].name if previous else "The proposal")
+        title = previous.issues[0].name if previous else parsed.title or "The proposal"
+        request = request.replace(title=request.title or title)
         plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
-        return await configure_plan(environment.room, request, plan, previous, services)
+        return await configure_plan(environment.room, request, plan, previous, services, parser)
     if previous is None:
         raise RequestError("The project has no proposal to ask about.", 400, "Submit one: POST /plans.")
     return _build_review_config(request, environment, parsed.replace(issues=previous.issues))

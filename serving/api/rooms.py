@@ -18,7 +18,6 @@ from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.parsing.given import MAX_ISSUES
-from negotiation.parsing.interface import QuestionParser
 from negotiation.record import format_markdown
 from negotiation.reopening import Role
 from negotiation.seats import require_seat
@@ -257,7 +256,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
 
 
 async def _configure(
-    body: RoomIn | PreviewIn, services: Services, access: Access, room: str, parser: QuestionParser
+    body: RoomIn | PreviewIn, services: Services, access: Access, room: str, parser: ReusingParser
 ) -> RoomConfig:
     """Build the configuration of the room that a request asks for, under the ID `room`.
 
@@ -308,7 +307,7 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
     return asked
 
 
-async def _configure_without_project(services: Services, body: PreviewIn, parser: QuestionParser) -> RoomConfig:
+async def _configure_without_project(services: Services, body: PreviewIn, parser: ReusingParser) -> RoomConfig:
     """Build the configuration that previews one person's question, without any project's context."""
     [uid] = body.participants
     person = await services.adapters.registry.get_person(uid)
