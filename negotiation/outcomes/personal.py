@@ -5,12 +5,13 @@ It is written from the winner's typed values, and only for that person, because 
 
 import re
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
 from parley.issues.yes_no import YesNoIssue
 from parley.options import Candidate, Option
-from parley.profile.calendars import build_slot
+from parley.profile.calendars import Slot, build_slot
 from parley.profile.description import describe_interval, format_period
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
@@ -48,7 +49,7 @@ def describe_for_person(
 
     Args:
         timezone: The IANA zone in which hours are given.
-        headline: What they read first. A time that it states in full is not repeated.
+        headline: What they read first. A time that it states is not repeated.
     """
     winner = result.winner
     if winner is None or person not in asked.participants:
@@ -120,8 +121,17 @@ def _describe_time(candidate: Candidate, winner: Option, room_zone: ZoneInfo, zo
 
     if not slot.all_day and zone.key != room_zone.key:
         return f"Your time ({zone.key}): {first}{when}."
-    is_stated = set(_WORD.findall(when)) <= set(_WORD.findall(headline))
+    is_stated = _collect_key_words(slot, room_zone) <= set(_WORD.findall(headline))
     return "" if is_stated else f"When: {first}{when}."
+
+
+def _collect_key_words(slot: Slot, zone: ZoneInfo) -> set[str]:
+    """Return the words that tell a time: its day and month, and its starting hour or else its last day."""
+    if slot.all_day:
+        days = (slot.start, slot.end - timedelta(days=1))
+        return {word for day in days for word in (str(day.day), f"{day:%B}")}
+    start = slot.start.astimezone(zone)
+    return {str(start.day), f"{start:%B}", f"{start:%H:%M}"}
 
 
 def _describe_prices(candidates: Sequence[Candidate]) -> list[str]:

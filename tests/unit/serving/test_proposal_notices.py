@@ -91,6 +91,18 @@ async def test_hours_are_on_the_readers_clock_and_days_stay(start: str, end: str
     assert view.build_state("Asia/Tokyo").you.for_you == [expected, "Price: 18 EUR per person."]
 
 
+@pytest.mark.parametrize(
+    ("headline", "expected"),
+    [("Pizza on 12 June at 18:00.", []), ("Pizza on 12 June at 19:00.", ["When: Saturday 12 June 2027 18:00-20:00."])],
+)
+async def test_a_time_that_the_headline_states_is_not_repeated(headline: str, expected: list[str]) -> None:
+    options = [{"label": "pizza", "start": "2027-06-12T18:00Z", "end": "2027-06-12T20:00Z"}, {"label": "sushi"}]
+    poll = await Poll.open(IssueRequest(name="dinner", options=options), ana=TASTES)
+
+    view = await poll.group.view(poll.room, "ana")
+    assert view.describe_for_reader(view.build_record().replace(headline=headline)) == expected
+
+
 async def test_an_open_secret_poll_tells_nobody_their_part() -> None:
     poll = await Poll.open(IssueRequest(name="cooking", kind="assignment"), ana="I love cooking.", secret=True)
     assert (await poll.read("ana")).you.for_you == []
