@@ -43,7 +43,7 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
         person = find_person(client, person)
         questions = client.list_questions(person)
         for question in questions:
-            lines.append(question.text)
+            lines.append(f"{question.title}: {question.text}" if question.room else question.text)
             lines += [f"  parley answer {shlex.join([person, question.id, offered])}" for offered in question.answers]
 
         unread = [notice for notice in client.list_notifications(person).notifications if not notice.read]
