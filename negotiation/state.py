@@ -61,7 +61,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-RoomPhase = Literal["understanding", "positions", "debate", "ballots", "check", "recount", "done"]
+RoomPhase = Literal["understanding", "positions", "debate", "mediation", "ballots", "check", "recount", "done"]
 
 
 @dataclass
@@ -246,7 +246,12 @@ class RoomHistory:
             return "recount" if self.completed_rounds else "ballots"
         if running.drafts or running.start.is_rewrite:
             return "check"
-        return "debate" if running.has_opened.issuperset(self.get_config().proposal.participants) else "positions"
+        if not running.has_opened.issuperset(self.get_config().proposal.participants):
+            return "positions"
+
+        speakers = set(filter(self.debate.may_reply, running.has_opened))
+        has_all_turns = running.has_replied >= speakers and self.current.ballots.keys() >= running.has_opened
+        return "mediation" if has_all_turns and self.get_config().model else "debate"
 
     @property
     def is_secret(self) -> bool:

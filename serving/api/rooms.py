@@ -70,6 +70,7 @@ _MAY_ASK = (
 _PROGRESS = {
     "positions": "The twins are writing their positions",
     "debate": "The twins are debating",
+    "mediation": "The mediator is weighing what was said",
     "ballots": "The twins are voting",
     "check": "The twins are checking the mediator's text",
 }

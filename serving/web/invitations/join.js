@@ -9,6 +9,7 @@ import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { createObjection, postObjection } from "../room/own-ballot.js";
 import { AGREEMENT_IS_PUBLIC } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
+import { renderTitle } from "../room/title.js";
 import { renderWaiting } from "./waiting.js";
 
 const PROGRESS = {
@@ -40,13 +41,13 @@ export function joinView(context) {
 /** @param {string} token @param {Api.InvitationOut} invitation */
 function renderRooms(token, { invited_by, rooms }) {
   /** @param {Api.InvitedRoom} room */
-  const renderRoom = ({ room_id, question, progress }) =>
+  const renderRoom = ({ room_id, title, progress }) =>
     h(
       "li",
       h(
         "a.spread",
         { href: path`#/join/${token}/${room_id}` },
-        h("b", question),
+        h("b", title),
         tag(PROGRESS[progress], progress === "answered" ? "good" : ""),
       ),
     );
@@ -63,14 +64,14 @@ function renderInvitation({ me, id: token, signal }, invitation) {
   const { title, invited_by, room, question, turnout, status } = invitation;
   if (invitation.has_joined) {
     enter(invitation);
-    return h("h1", question ?? title);
+    return h("h1", title);
   }
   if (invitation.is_waiting) return renderWaiting(() => loadInvitation(me, token, room), invitation, signal);
   const needsProvider = me.signedOut && me.auth.issuer !== "local";
   return h(
     ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
-    h("h1", question ?? title),
+    room ? renderTitle({ title, question }, true) : h("h1", title),
     status === "open" && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),

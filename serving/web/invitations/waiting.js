@@ -4,7 +4,7 @@ import { poll } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 
 /** @param {() => Promise<Api.InvitationOut>} reload @param {Api.InvitationOut} invitation @param {AbortSignal} signal */
-export function renderWaiting(reload, { question }, signal) {
+export function renderWaiting(reload, { title }, signal) {
   const check = async () => {
     const isWaiting = await reload().then(
       (invitation) => invitation.is_waiting,
@@ -15,7 +15,7 @@ export function renderWaiting(reload, { question }, signal) {
   poll(check, () => 4, signal);
   return h(
     ".narrow",
-    h("h1", question),
+    h("h1", title),
     h(
       ".card.stack",
       { role: "status" },

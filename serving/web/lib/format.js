@@ -1,6 +1,9 @@
 // Formatting of dates, numbers and lists.
 
 const LOCALE = "en-GB"; // The language of the page and of the server's labels.
+const NEAR_MS = 300 * 24 * 3600 * 1000; // A date that is further ahead needs its year.
+/** @type {Intl.DateTimeFormatOptions} */
+const CLOCK = { hour: "2-digit", minute: "2-digit" };
 
 /** @type {string} */
 let timeZone; // The browser's until somebody is signed in.
@@ -14,20 +17,6 @@ export const formatDate = (timestamp) =>
 /** @param {string} timestamp */
 export const formatTime = (timestamp) =>
   new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short", timeZone });
-/** @param {string} start @param {string} end */
-export const formatRange = (start, end) =>
-  new Intl.DateTimeFormat(LOCALE, {
-    weekday: "short",
-    day: "numeric",
-    month: "short",
-    year: "numeric",
-    hour: "2-digit",
-    minute: "2-digit",
-    timeZone,
-  }).formatRange(new Date(start), new Date(end));
-/** @param {string} timestamp @param {string} timeZone */
-export const formatWeekday = (timestamp, timeZone) =>
-  new Date(timestamp).toLocaleDateString(LOCALE, { weekday: "long", timeZone });
 /** @param {number} value */
 export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
 /** @param {number} fraction */
@@ -77,20 +66,20 @@ export function formatInterval(start, end, timeZone) {
   /** @param {Date} time */
   const isMidnight = (time) => time.toLocaleTimeString(LOCALE, { timeZone }) === "00:00:00";
   if (isMidnight(from) && isMidnight(to))
-    return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "long", timeZone }).formatRange(
-      from,
-      to.getTime() - 1,
-    );
-  return new Intl.DateTimeFormat(LOCALE, {
-    weekday: "short",
-    day: "numeric",
-    month: "short",
-    hour: "numeric",
-    minute: "numeric",
-    timeZone: getViewerZone(),
-  })
-    .formatRange(from, to)
-    .replace("–", "–\u2060"); // no line break
+    return createBriefFormat(start, { timeZone }).formatRange(from, to.getTime() - 1);
+  return createBriefFormat(start, CLOCK).formatRange(from, to).replace("–", "–\u2060"); // no line break
+}
+
+/**
+ * "Mon 4 Jan, 18:00", in the viewer's zone.
+ * @param {string} timestamp
+ */
+export const formatMoment = (timestamp) => createBriefFormat(timestamp, CLOCK).format(new Date(timestamp));
+
+/** @param {string} timestamp @param {Intl.DateTimeFormatOptions} more */
+function createBriefFormat(timestamp, more) {
+  const year = Date.parse(timestamp) - Date.now() > NEAR_MS ? "numeric" : undefined;
+  return new Intl.DateTimeFormat(LOCALE, { weekday: "short", day: "numeric", month: "short", year, timeZone, ...more });
 }
 
 /**

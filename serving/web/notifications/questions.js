@@ -108,10 +108,11 @@ function renderRatings(card, send, room) {
   /** @param {Api.QuestionPart} part */
   const renderRow = (part) => {
     const option = { ...findOption(room, part), label: part.label };
+    const issue = room?.issues.find(({ name }) => name === part.issue);
     return h(
       ".mark-row",
       { class: isLong(option) && "long", role: "radiogroup", "aria-label": part.label },
-      h("div", describeOption(option, room?.config.proposal.timezone)),
+      h("div", describeOption(option, issue?.kind, room?.config.proposal.timezone)),
       renderMarks(part.label, undefined, option.given_up ? ANSWERS : RATINGS),
     );
   };

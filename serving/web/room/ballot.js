@@ -36,8 +36,8 @@ export function createBallot(onChange) {
   /** @param {string} issue @param {Api.BallotRow} row */
   const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer;
 
-  /** @param {string} issue @param {Api.BallotRow} row @param {string} timezone */
-  const renderRow = (issue, row, timezone) => {
+  /** @param {Api.BallotSection} section @param {Api.BallotRow} row @param {string} timezone */
+  const renderRow = ({ issue, kind }, row, timezone) => {
     const name = randomId();
     const key = keyOf(issue, row);
     if (marked.get(key) === row.answer) marked.delete(key); // Once it is stored, the server says whether it still holds.
@@ -54,7 +54,7 @@ export function createBallot(onChange) {
       { role: "radiogroup", "aria-label": row.option.label, onclick },
       h(
         "div",
-        describeOption(row.option, timezone),
+        describeOption(row.option, kind, timezone),
         isTwins && h("small.suggested", "From your twin"),
         row.in_doubt && h("small.caution", IN_DOUBT),
       ),
@@ -92,7 +92,7 @@ export function createBallot(onChange) {
     };
     /** @param {Api.BallotSection} section */
     const renderSection = (section) => [
-      section.rows.map((row) => renderRow(section.issue, row, timezone)),
+      section.rows.map((row) => renderRow(section, row, timezone)),
       section.accepts_ideas && renderIdea(section),
     ];
     return [...new Set(shown.map(titleOf))].map((title) =>

@@ -2,14 +2,14 @@
 
 import { createConversation, hideButton } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
+import { h, redraw } from "../lib/dom.js";
 import { pluralise } from "../lib/format.js";
-import { actions, button, toast } from "../lib/widgets.js";
+import { actions, quietButton, toast } from "../lib/widgets.js";
 import { renderWithdrawal } from "./withdrawal.js";
 import { announceChange, hasDebate, isBusy } from "./status.js";
 
 /**
- * Return the `element` and `update(state)`. On a phone, it has only the latest message until the reader wants more.
+ * Return the `element` and `update(state)`.
  * @param {Room} first
  */
 export function createDebate({ room_id: id, me, config, may_manage }) {
@@ -22,23 +22,30 @@ export function createDebate({ room_id: id, me, config, may_manage }) {
   });
   const note = h("small");
   const nextPass = actions();
-  const expand = button("", () => element.classList.remove("short"), { class: "expand" });
-  const element = h("section.stack.debate.short", h("h2", "Conversation"), log, expand, note, composer, nextPass);
+  const step = h("p.step", { role: "status" });
+  const element = h("section.stack.debate", h("h2", "Conversation"), log, step, note, composer, nextPass);
   /** @param {Room} state */
   const update = (state) => {
     const { conversation, status } = state;
     const mayWrite = state.isParticipant && status !== "cancelled";
     const mayAsk = status === "open" && hasDebate(state) && (state.isParticipant || state.may_manage);
-    element.hidden = !conversation.length && !mayAsk && (!mayWrite || status === "draft");
-    fill(expand, describeRest(conversation.length, mayWrite));
+    element.hidden = !conversation.length && !mayAsk && !isDebating(state) && (!mayWrite || status === "draft");
+    redraw(step, state.progress.text, () => state.progress.text);
     show(conversation, state.participants, mayWrite);
-    redraw(note, [describeTwins(state), isSilent(state)], () => [
-      describeTwins(state),
-      isSilent(state) && [" ", h("a", { href: path`#/room-sharing/${id}` }, "Let your twin speak for you")],
-    ]);
+    redraw(note, [state.next_pass_at, isSilent(state)], () => renderNote(state));
     redraw(nextPass, [mayAsk, state.passes_left], () => mayAsk && renderPassRequest(state));
   };
   return { element, update };
+}
+
+/**
+ * Whether there is a debate to watch. Without an LLM it is over at once.
+ * @param {Room} state @param {boolean} wasDebating It lasts until its result is counted.
+ */
+export function isDebating(state, wasDebating = false) {
+  const { config, participants, rounds, phase } = state;
+  if (!(isBusy(state) && hasDebate(state) && config.model && participants.length > 1)) return false;
+  return wasDebating || !rounds.length || ["positions", "debate", "mediation"].includes(phase);
 }
 
 /** @param {string} room @param {Api.PublicMessage} message */
@@ -51,22 +58,15 @@ function renderHiding(room, { id, kind, voice }) {
   );
 }
 
-/** @param {number} messages @param {boolean} mayWrite */
-function describeRest(messages, mayWrite) {
-  if (messages > 1) return `Read all ${messages}${mayWrite ? ", or comment" : ""}`;
-  return mayWrite ? "Write a comment" : "Show all";
-}
-
 /** @param {Room} state */
 const isSilent = ({ status, debate }) => status === "open" && debate?.mode === "only_vote";
 
 /** @param {Room} state */
-function describeTwins(state) {
-  if (!hasDebate(state)) return "Twins only vote in this room.";
-  if (state.status !== "open") return "";
-  if (isBusy(state)) return state.progress.text;
-  if (state.next_pass_at) return "The twins will debate the new comments in a moment. What they propose may change.";
-  return state.conversation.length ? "" : "No position has been posted.";
+function renderNote(state) {
+  return [
+    state.next_pass_at && "The twins will debate the new comments in a moment. What they propose may change. ",
+    isSilent(state) && h("a", { href: path`#/room-sharing/${state.room_id}` }, "Let your twin speak for you"),
+  ];
 }
 
 /** @param {Room} state */
@@ -76,9 +76,8 @@ function renderPassRequest({ room_id, may_manage, passes_left }) {
     await post("/rooms/{id}/passes", { id: room_id }).finally(announceChange);
     toast("The twins will debate again.");
   };
-  const limit = !may_manage && ` Participants can ask ${pluralise(passes_left, "more time")}.`;
   return [
-    button("Ask the twins to debate again", request),
-    h("small", "They take in what is new since their last debate.", limit),
+    quietButton("Ask the twins to debate again", request),
+    !may_manage && h("small", `${pluralise(passes_left, "request")} left for the group`),
   ];
 }

@@ -2,19 +2,26 @@
 
 import { h } from "../lib/dom.js";
 import { capitalise, formatNumber } from "../lib/format.js";
+import { tag } from "../lib/widgets.js";
 import { ANSWERS, describeOption } from "./marks.js";
+
+const OWN_ROW = "me"; // stands for a task, or for the "yes" of a yes/no issue
 
 /** @param {Room} state */
 export function renderGrid(state) {
   const { voters, rows } = state.grid;
   const heads = ["Option", ...voters.map(state.name)].map((title) => h("th", { scope: "col" }, title));
   /** @param {Api.GridRow} row */
-  const renderRow = (row) =>
-    h(
+  const renderRow = (row) => {
+    const outcome = describeOutcome(row, state);
+    const totals = h("small", outcome && [tag(outcome, "chosen"), " "], describeCounts(row));
+    return h(
       "tr",
-      h("th", { scope: "row" }, describeRow(row, state), h("small", describeCounts(row))),
+      { class: outcome && "winner" },
+      h("th", { scope: "row" }, describeRow(row, state), totals),
       voters.map((uid) => renderCell(row.votes[uid])),
     );
+  };
   return h(
     ".card.stack",
     h("h2", "Votes"),
@@ -23,7 +30,7 @@ export function renderGrid(state) {
       { role: "region", "aria-label": "Votes", tabindex: 0 },
       h("table", h("thead", h("tr", heads)), h("tbody", rows.map(renderRow))),
     ),
-    h("small", "Only votes cast by hand are shown. (✓) means “if need be”."),
+    h("small", "Twins’ ballots are not shown.", rows.some((row) => row.if_need_be) && " (✓) means “if need be”."),
   );
 }
 
@@ -31,7 +38,25 @@ export function renderGrid(state) {
 function describeRow({ issue, option, label }, { issues, config }) {
   const candidate = issues.find(({ name }) => name === issue)?.candidates.find(({ id }) => id === option);
   const isTime = candidate?.start && issues.some(({ name, kind }) => name === issue && kind === "day");
-  return isTime ? describeOption(candidate, config.proposal.timezone) : h("b", capitalise(label));
+  return isTime ? describeOption(candidate, "day", config.proposal.timezone) : h("b", capitalise(label));
+}
+
+/**
+ * The mark of a row that is part of the result. That of a task is who gets it.
+ * @param {Api.GridRow} row @param {Room} state
+ */
+function describeOutcome({ issue, option }, { result, status, issues }) {
+  const winner = result?.winner;
+  if (!winner || (status === "open" && result.outcome === "tied")) return "";
+  const mark = status === "closed" ? "Chosen" : "Leads";
+  if (!issue) return option === winner.id ? mark : "";
+
+  const chosen = winner.choices.find((choice) => choice.issue === issue)?.candidates ?? [];
+  if (chosen.some(({ id }) => id === option)) return mark;
+  if (option !== OWN_ROW) return "";
+  const isTask = issues.some(({ name, kind }) => name === issue && kind === "assignment");
+  if (isTask) return chosen[0]?.label;
+  return chosen.some(({ id }) => id === "yes") ? mark : "";
 }
 
 /** @param {Api.GridRow} row */

@@ -97,7 +97,10 @@ const openCloseDialog = (state) =>
   openFormDialog(
     "Close the room?",
     () => closeRoom(state, {}),
-    h("p", "Those who have answered decide. Everybody is told the result, and a chosen time is booked."),
+    h(
+      "p",
+      "Twins stand in for those who have not answered. Everybody is told the result, and a chosen time is booked.",
+    ),
     submitButton("Close it now"),
   );
 

@@ -1,7 +1,7 @@
 // An option and its answers, as ballots, cards and the grid show them.
 
 import { h } from "../lib/dom.js";
-import { capitalise, formatInterval, formatWeekday, getViewerZone, joinParts } from "../lib/format.js";
+import { capitalise, formatInterval, joinParts } from "../lib/format.js";
 
 /** @type {{ value: Api.BallotRow["answer"], label: string, symbol: string, tone: string }[]} */
 export const ANSWERS = [
@@ -12,9 +12,6 @@ export const ANSWERS = [
 
 /** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
 export const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
-
-/** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
-const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
 
 /** @param {Api.Candidate} candidate */
 export const isLong = ({ label, text, facts = [] }) => [label, ...facts].join(" ").length > 50 || Boolean(text);
@@ -28,17 +25,20 @@ export function findSubject(issue, id) {
   return issue && "subject" in issue && !candidate?.text ? issue.subject : candidate;
 }
 
-/** @param {Api.Candidate} candidate @param {string} timezone */
-export const describeOption = ({ label, text, facts = [], start, end }, timezone) => {
+/**
+ * Whether a candidate's label says no more than its time does.
+ * @param {Api.Candidate} candidate @param {string} kind Its issue's.
+ */
+export const isOnlyTime = ({ start, given_up, attributes }, kind) =>
+  kind === "day" && Boolean(start) && !given_up && attributes.categories.every((category) => category === "time");
+
+/** @param {Api.Candidate} candidate @param {string} kind Its issue's. @param {string} timezone */
+export function describeOption(candidate, kind, timezone) {
+  const { label, text, facts = [], start, end } = candidate;
   const when = start && formatInterval(start, end, timezone);
-  const generated = start && GENERATED_DAY.exec(label);
-  const title = generated ? formatWeekday(start, generated[1] ? getViewerZone() : timezone) : capitalise(label);
-  return [
-    h("b", title),
-    text && h("p.wording", text),
-    h("small", joinParts(when && !title.includes(when) && when, ...facts)),
-  ];
-};
+  if (isOnlyTime(candidate, kind)) return [h("b", when), h("small", joinParts(...facts))];
+  return [h("b", capitalise(label)), text && h("p.wording", text), h("small", joinParts(when, ...facts))];
+}
 
 /**
  * The answers, as radio buttons.

@@ -5,6 +5,7 @@ import { Problem, get, post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, field, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { acceptBallot, createBallot, describeSending, renderDelegation } from "./ballot.js";
+import { isDebating } from "./debate.js";
 import { ASKED_AGAIN, isProposed } from "./response.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
@@ -96,7 +97,8 @@ export function createOwnBallot(first) {
     delegation.hidden = !isAwaited;
     ballot.show(paper, config.proposal.timezone);
     fill(progress, renderProgress(response, paper));
-    card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
+    const isTooEarly = isDebating(state) && !state.result;
+    card.present(!ballot.isEmpty(), (isAwaited && !isTooEarly) || isInUse || lacksOpinions);
   };
   return { element: card.element, update, unfold: card.unfold, object, isInUse: () => isInUse };
 }

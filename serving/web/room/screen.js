@@ -1,13 +1,14 @@
-// A room is one screen: what leads or the ballot, the votes and the conversation. The rest is folded under "More".
+// A room is one screen: what leads or the ballot, the votes and the conversation, which comes first during a debate.
+// The rest is folded under "More".
 
 import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { actions } from "../lib/widgets.js";
+import { actions, toast } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
-import { createDebate } from "./debate.js";
+import { createDebate, isDebating } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
@@ -22,8 +23,7 @@ import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
 import { findLeader, isProposed, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
-
-const MAX_HEADLINE = 80; // characters
+import { renderTitle } from "./title.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -76,26 +76,39 @@ export function createScreen(first, remove) {
     h("summary", h("h2", "More")),
     h(".stack.cards", shared.controls, folded, participation.people, shared.cost, shared.endings),
   );
-  const title = h("h1", { class: first.question.length > MAX_HEADLINE && "long" }, first.question);
-  title.addEventListener("click", () => title.classList.add("whole"));
+  const columns = h(
+    ".room-columns",
+    h(
+      ".stack.cards",
+      [shared.draft, top, participation.seatOffer],
+      [beforeResult, record, belowProposal, own.card, belowResult, seatRequests, shared.plan],
+      [shared.grid, offers.element, afterResult, nextSteps.element],
+    ),
+    debate.element,
+    more,
+  );
+  const startsWithBallot = first.status === "open" && !isProposed(first) && !isDebating(first);
+  const title = renderTitle(first, startsWithBallot);
   const children = [
     renderBackLink(first),
     title,
     renderOrigin(first),
     shared.status,
-    h(
-      ".room-columns",
-      h(
-        ".stack.cards",
-        [shared.draft, top, participation.seatOffer],
-        [beforeResult, record, belowProposal, own.card, belowResult, seatRequests, shared.plan],
-        [shared.grid, offers.element, afterResult, nextSteps.element],
-      ),
-      debate.element,
-      more,
-    ),
+    columns,
     renderOwnerSwitcher(first),
   ];
+  let isLive = false;
+  /**
+   * Put a debate first while it lasts, unless that would move a ballot from under the reader's finger.
+   * @param {Room} state
+   */
+  const placeDebate = (state) => {
+    const wasLive = isLive;
+    isLive = isDebating(state, wasLive) && (wasLive || !ballot.isInUse());
+    if (wasLive && !isLive && columns.getBoundingClientRect().top < 0)
+      toast("The debate is over. The result is at the top.");
+    columns.classList.toggle("live", isLive);
+  };
   /** @param {HTMLElement} part @param {HTMLElement} place */
   const move = (part, place) => part.parentElement === place || place.append(part);
   /** @param {Room} state */
@@ -107,8 +120,8 @@ export function createScreen(first, remove) {
   const update = (state) => {
     const isOpen = state.status === "open";
     const awaitsAgreement = isProposed(state) && state.response === "none";
-    title.classList.toggle("clipped", awaitsAgreement); // A long question would push Agree off a phone's screen.
-    record.hidden = state.status === "draft";
+    placeDebate(state);
+    record.hidden = state.status === "draft" || (isLive && !state.result);
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
     move(aboutLimits, isOpen ? unfolded : inPrivate);
@@ -149,7 +162,7 @@ function createSharedParts(remove, onObject) {
     const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
     redraw(parts.response, answer, () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
-    redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
+    redraw(parts.grid, [grid, status, result], () => grid?.voters.length > 0 && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {

@@ -1,7 +1,7 @@
 // Where a room stands: draft, open, closed or cancelled, and what it waits for.
 
 import { h } from "../lib/dom.js";
-import { formatTime, joinParts } from "../lib/format.js";
+import { formatMoment, joinParts } from "../lib/format.js";
 import { tag } from "../lib/widgets.js";
 
 /** @type {Record<Api.RoomState["status"], TagStyle>} */
@@ -40,13 +40,7 @@ export function renderStatus(state) {
     status === "closed" && CLOSE_REASONS[closed_by],
     config.is_secret && "Secret votes",
     turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
-    status === "open" && closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
+    status === "open" && closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
-  return [
-    statusTag(state),
-    " ",
-    h("small", facts),
-    " ",
-    h("small.counting", isBusy(state) && (state.progress.text || "Counting…")),
-  ];
+  return [statusTag(state), " ", h("small", facts), " ", h("small.counting", isBusy(state) && state.progress.text)];
 }

@@ -1,6 +1,6 @@
 // A candidate's time on the viewer's clock. Its label stays as the organiser wrote it.
 
-import { formatInterval, formatRange, getViewerZone } from "../lib/format.js";
+import { formatInterval, getViewerZone } from "../lib/format.js";
 import { addDays, findInstant, findOffset } from "../lib/zones.js";
 
 /**
@@ -22,19 +22,19 @@ function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
 export const isDated = ({ start, attributes }) => Boolean(start || attributes?.recurrence?.first_day);
 
 /**
- * "Tue 16 Mar 2027, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone.
+ * "Tue 16 Mar, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone.
  * @param {Partial<Api.Candidate>} candidate @param {Api.RoomState} state
  */
 function describeLocalTime(candidate, { config }) {
   const roomZone = config.proposal.timezone;
   const { start, end } = candidate.start ? candidate : findFirst(candidate.attributes?.recurrence ?? {}, roomZone);
   if (!end) return "";
-  if (!candidate.start) return `first on ${formatRange(start, end)} your time`;
+  if (!candidate.start) return `first on ${formatInterval(start, end, roomZone)} your time`;
   /** @param {string} at */
   const isMidnight = (at) =>
     at.includes("T00:00:00") || new Date(at).toLocaleTimeString("en-GB", { timeZone: roomZone }) === "00:00:00";
   const isOwn = start.replace("Z", "+00:00").endsWith(findOffset(start, getViewerZone()));
-  return isOwn || [start, end].every(isMidnight) ? "" : `${formatRange(start, end)} your time`;
+  return isOwn || [start, end].every(isMidnight) ? "" : `${formatInterval(start, end, roomZone)} your time`;
 }
 
 /**

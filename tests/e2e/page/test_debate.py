@@ -8,7 +8,7 @@ from typing import Any
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.page.tab import Tab
+from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, make_options, running_server
 from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
@@ -130,12 +130,17 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         room = client.open_room("app", "How do we stop fake profiles?", people, **terms)
         tab.open_as("ben", f"{server.url}/#/rooms/{room['room_id']}")
         expect(tab.page.get_by_role("article", name="Ana's twin")).to_contain_text([VIEWS["Ana"], REPLY])
-        expect(tab.record).not_to_contain_text(DECISION[0])
+        expect(tab.page.get_by_role("main")).not_to_contain_text(DECISION[0])
         tab.check_layout("live")
+        tab.page.set_viewport_size(PHONE)
+        expect(tab.page.get_by_role("article").first).to_be_in_viewport(ratio=1)
+        expect(tab.page.get_by_role("status").get_by_text("The mediator is weighing")).to_be_in_viewport(ratio=1)
 
         script.may_mediate.set()
         expect(tab.record).to_contain_text("The twins propose")
         expect(tab.record).to_contain_text(DECISION[1])
+        expect(tab.record.get_by_role("button", name="Agree")).to_be_in_viewport(ratio=1)
+        expect(tab.page.get_by_role("article")).to_have_count(3)
         expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
         tab.check_layout("proposal")
         tab.unfold("Your answer")
@@ -150,11 +155,12 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         with tab.page.expect_request("**/votes/ben") as vote:
             tab.press("Send my answer")
         assert vote.value.post_data_json["proposal_id"] == offered.id
-        expect(tab.page.get_by_role("row", name="first message")).to_contain_text("1 yes")
+        expect(tab.page.get_by_role("row", name="first message")).to_contain_text("Leads 1 yes")
         tab.press("Close the room")
         tab.press("Close it now")
         expect(tab.decision).to_have_text("Decided: Check before the first message.")
         expect(tab.record.get_by_role("list", name="Decision").get_by_role("listitem")).to_have_text(DECISION)
+        expect(tab.page.get_by_role("row", name="Chosen")).to_contain_text(["first message"])
         tab.expect_text("Written by the mediator")
         tab.check_layout("mediated")
         tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
