@@ -35,6 +35,7 @@ function show(errors) {
     control.setAttribute("aria-invalid", "true");
     control.setAttribute("aria-describedby", note.id);
     control.closest("details")?.setAttribute("open", "");
+    control.dispatchEvent(new Event("field-error", { bubbles: true })); // so that whatever hides it can show it
     control.addEventListener("input", () => clear(control), { once: true });
   }
   errors[0]?.[0].focus();

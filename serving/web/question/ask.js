@@ -1,15 +1,18 @@
-// The one way to ask on the page: a question, its editable preview, and then a room.
+// The one way to ask on the page: a question, a summary of how it was understood, and then a room.
 
 import { get, patch, path, post, Problem, put } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { slugify } from "../lib/format.js";
 import { formatNames } from "../lib/people.js";
-import { actions, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
+import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
+import { isNamed, renderTitle } from "../room/title.js";
 import { createIssueEditor } from "./issues.js";
-import { readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
+import { renderSummary } from "./summary.js";
+import { expectedField, readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
 /** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.IssueRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
+const MAX_TITLE = 60; // characters
 /** @type {Api.OptionRequest} */
 const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
 /** @type {Api.GroupQuestion | undefined} */
@@ -94,7 +97,6 @@ export async function askView({ me, id }, earlier) {
   const showQuestion = (text) =>
     fill(
       view,
-      h("p.kicker", "Step 1 of 2"),
       h("h1", earlier ? "Ask them something else" : "Ask your group"),
       h("p.lead", "List the options, or leave them to the group. You see a preview before anybody is asked."),
       h(
@@ -122,11 +124,9 @@ export async function askView({ me, id }, earlier) {
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
     const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
     const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within } });
-    const heading = h("h1", { tabindex: -1 }, question);
     fill(
       view,
-      h("p.kicker", "Step 2 of 2"),
-      heading,
+      renderTitle({ title: preview.title, question }),
       h(
         ".card",
         renderPreview(
@@ -137,7 +137,7 @@ export async function askView({ me, id }, earlier) {
         ),
       ),
     );
-    heading.focus();
+    view.querySelector("h1").focus();
   };
   showQuestion(handedOver?.question ?? "");
   if (handedOver?.options.length) showOptions(handedOver.options);
@@ -165,7 +165,8 @@ function renderPreview(
 ) {
   const { title, understanding } = preview;
   const names = Object.fromEntries(Object.entries(allNames).filter(([uid]) => preview.participants.includes(uid)));
-  const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
+  const projectTitle = isNamed({ title, question }) ? title : `${me.name}’s project`;
+  const project = existing || `${slugify(projectTitle) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
@@ -174,6 +175,7 @@ function renderPreview(
     /** @type {Api.RoomIn} */
     const request = {
       project,
+      title: data.get("title"),
       question,
       admits_guests: sharesLink,
       topics: readTopics(data, understanding.topics),
@@ -190,23 +192,47 @@ function renderPreview(
       request.issues = listed;
     } else if (listed.length || isEdited || understanding.read_by === "model")
       request.issues = editor.read().map((issue) => applyTerms(issue, participants, data.has("abstention")));
-    if (!existing) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
+    if (!existing)
+      await put("/projects/{id}", { id: project, body: { title: data.get("project_name"), members: [me.uid] } });
     const room = await openRoom(request, understanding, attempt);
     if (sharesLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
-  const projectName = input("title", { required: true, maxlength: 200, value: title || `${me.name}’s project` });
-  return form(
-    ask,
-    h("h2", "Is this what you meant?"),
+
+  const size = Object.keys(names).length;
+  const expected = expectedField(size > 1 ? size : null);
+  const projectName = input("project_name", { required: true, maxlength: 200, value: projectTitle });
+  const fields = h(
+    ".stack",
+    { hidden: true },
+    field("Title", input("title", { required: true, maxlength: MAX_TITLE, value: title, dir: "auto" })),
     editor.element,
     renderTopics(understanding.topics),
-    renderTerms(names, votingRules, earlier, !existing && field("Name of the project", projectName)),
+    renderTerms(names, votingRules, earlier, expected, !existing && field("Name of the project", projectName)),
+  );
+  const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
+  const secrecy = earlier?.config.is_secret ? "Votes are secret." : "Votes are public.";
+  const summary = h(".stack", renderSummary(preview), h("small", recipients, secrecy));
+  const showFields = () => {
+    summary.remove();
+    edit.remove();
+    fields.hidden = false;
+  };
+  const edit = button("Edit", () => {
+    showFields();
+    fields.querySelector("input").focus();
+  });
+  fields.addEventListener("field-error", showFields);
+  return form(
+    ask,
+    h(".spread", h("h2", "Is this what you meant?"), edit),
+    summary,
+    fields,
+    size === 1 && expected,
     actions(
       h("button.primary", others.length || earlier ? "Ask the group" : "Get the link"),
       quietButton("Change the question", goBack),
     ),
-    others.length > 0 && h("small", `This goes to ${formatNames(others.map((uid) => names[uid]))}.`),
     preview.keeps_link && h("small", "The link that you shared will lead to this question too, until it expires."),
     Object.keys(guests).length > 0 &&
       h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),

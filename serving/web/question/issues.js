@@ -163,7 +163,7 @@ function describeSubject({ subject, occasion, candidates }, zone) {
 }
 
 /** @param {string[]} parts */
-const renderUnused = (parts) =>
+export const renderUnused = (parts) =>
   parts.length > 0 &&
   h(
     ".inset.notice.fair",
@@ -173,7 +173,7 @@ const renderUnused = (parts) =>
       "ul",
       parts.map((part) => h("li", h("q", part))),
     ),
-    h("small", "Only what you see below counts. Add or correct what is missing."),
+    h("small", "Only what you see below counts. Edit it if something is missing."),
   );
 
 /** @param {Api.Understanding} understanding @param {string} zone */

@@ -68,7 +68,7 @@ export function createOptionList(options, { zone, isFixed }) {
 }
 
 /** @param {Api.OptionRequest[]} options */
-const shareOneTime = ([first, ...others]) =>
+export const shareOneTime = ([first, ...others]) =>
   Boolean(first?.start) && others.every(({ start, end }) => start === first.start && end === first.end);
 
 /**
@@ -118,12 +118,16 @@ function createRow(option, ownTime, readonly, addNext, remove) {
 const givesAssurance = ({ free_from = [], diets, access } = {}) =>
   free_from.length > 0 || Object.values({ ...diets, ...access }).includes(true);
 
+/** @param {{ amount: number | string, currency?: string, per?: string }} price */
+export const describePrice = ({ amount, currency, per }) =>
+  [amount, currency, per && `per ${per}`].filter((part) => part != null).join(" ");
+
 /** @param {Api.OptionRequest} option */
 function describeDetails({ facts = [], attributes = {} }) {
   const { prices = [], contains = [], free_from = [], diets, access, stands_for } = attributes;
   const parts = [...facts, NON_CHOICES[stands_for]];
-  for (const { amount, currency } of prices)
-    if (!facts.some((fact) => fact.includes(String(Number(amount))))) parts.push(`${amount} ${currency ?? ""}`.trim());
+  for (const price of prices)
+    if (!facts.some((fact) => fact.includes(String(Number(price.amount))))) parts.push(describePrice(price));
   for (const name of contains) parts.push(`with ${name}`);
   for (const name of free_from) parts.push(`free from ${name}`);
   for (const [name, holds] of Object.entries({ ...diets, ...access }))

@@ -50,14 +50,14 @@ export const optionalCheckbox = (uid, name, checked = false) =>
  * @param {Record<string, string>} members Names by UID.
  * @param {Record<string, string>} votingRules
  * @param {Api.RoomState | undefined} earlier The room whose people are asked again, as secretly as before.
+ * @param {HTMLElement} expected The field for the size of the group. The caller places it if the asker is alone.
  * @param {Child} extra More fields for the folded part.
  */
-export function renderTerms(members, votingRules, earlier, extra) {
+export function renderTerms(members, votingRules, earlier, expected, extra) {
   const size = Object.keys(members).length;
-  const expected = expectedField(size > 1 ? size : null);
   return [
     renderSecrecy(Boolean(earlier?.config.is_secret)),
-    h(".grid", expected, deadlineField()),
+    h(".grid", deadlineField(), size > 1 && expected),
     h(
       "details",
       h("summary", "More settings"),

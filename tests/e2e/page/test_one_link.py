@@ -311,6 +311,7 @@ def ask_second_question(tab: Tab) -> None:
     tab.type("What shall we decide?", "Cinema on Thursday or Saturday?")
     inspect(tab, "project")
     tab.press("Continue")
+    tab.press("Edit")
     tab.type("How many are you?", "")
     tab.press("Ask the group")
     tab.expect_text("Thursday leads")

@@ -4,8 +4,26 @@ from datetime import datetime
 
 from playwright.sync_api import Route, expect
 
-from tests.e2e.page.tab import Tab
+from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer
+
+MAX_PREVIEW_HEIGHT = 900  # pixels
+
+
+def test_a_preview_is_a_short_summary_with_each_date_once(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group("page-summary", {"tove": {}, "udo": {}})
+    tab.page.set_viewport_size(PHONE)
+    tab.open_as(people[0], f"{server.url}/#/ask/page-summary")
+    tab.type("What shall we decide?", "Picnic on 20 June, 21 June or 27 June? Food: pizza, sushi, curry or salad?")
+    tab.press("Continue")
+    days = tab.page.get_by_role("group", name="day").get_by_role("listitem")
+    expect(days).to_have_text(["Sat 20 Jun", "Sun 21 Jun", "Sat 27 Jun"])
+    expect(tab.page.get_by_role("textbox")).to_have_count(0)
+    assert tab.page.evaluate("document.documentElement.scrollHeight") <= MAX_PREVIEW_HEIGHT
+    tab.check_layout("summary")
+
+    tab.press("Ask the group")
+    expect(tab.page.get_by_role("radiogroup", name="20 June").get_by_text("Jun")).to_have_text(["Sat 20 Jun"])
 
 
 def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
@@ -23,6 +41,8 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     expect(page.get_by_text("Reading your question…")).to_be_visible()
     held[0].continue_()
     expect(page.get_by_role("group", name="Not understood")).to_contain_text("a good day")
+    tab.press("Edit")
+    tab.type("Title", "Autumn barbecue")
     page.get_by_role("textbox", name="Option", exact=True).press_sequentially("Corn\nRibs")
     tab.press("Also decide a date")
     for _ in range(4):
@@ -44,6 +64,9 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.press("Ask the group")
     tab.expect_text("0 of 2 have answered")
     room = client.room(tab.last_segment)
+    expect(page.get_by_role("heading", level=1)).to_have_text("Autumn barbecue")
+    expect(page.get_by_text(room["question"])).to_have_count(1)
+    assert [listed.title for listed in client.api.list_rooms(project=project)] == ["Autumn barbecue"]
     menu, days = (issue["candidates"] for issue in room["understanding"]["issues"])
     assert room["understanding"]["topics"] == ["food", "place"]
     assert [dish["label"] for dish in menu] == ["Corn", "Ribs"]
@@ -97,6 +120,7 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.type("What shall we decide?", "Which should we drop from the menu: pizza or sushi?")
     tab.press("Continue")
     tab.expect_text("Assumed: the best-liked option wins.")
+    tab.press("Edit")
     tab.page.get_by_label("Drop the least-liked option instead").check()
     tab.check_layout("drop-preview")
     tab.press("Ask the group")
@@ -121,6 +145,7 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer,
     tab.type("What shall we decide?", "Split: sand the boat (12 h), then paint it (14 h)")
     tab.press("Continue")
     tab.expect_text("over which period?")
+    tab.press("Edit")
     tab.type("Work starts", "2026-07-06")
     tab.type("Work ends", "2026-07-31")
     tab.page.get_by_role("group", name="paint it").get_by_label("Not the same person as").fill("sand the boat")
