@@ -73,7 +73,7 @@ function describeOpenIssue({ kind, not_before, not_after, occasion }, zone) {
 function renderTasks(tasks, zone) {
   /** @param {string} day */
   const describeDay = (day) => formatDay(day, { day: "numeric", month: "short" });
-  const items = tasks.map(({ name, subject, hours, due, after }) => {
+  const items = tasks.map(({ name, subject, hours, due, after = [] }) => {
     const terms = joinParts(
       hours && `${formatNumber(hours)} h`,
       describeWhen(subject, zone),
