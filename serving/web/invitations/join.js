@@ -71,7 +71,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
   return h(
     ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
-    room ? renderTitle({ title, question }, true) : h("h1", title),
+    room ? renderTitle({ title, question }, !invitation.leading) : h("h1", title),
     status === "open" && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
