@@ -8,6 +8,7 @@ import logging
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
+from itertools import chain
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
 from actors.profile.budget import select_entries
@@ -23,6 +24,7 @@ from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.options import REFUSED_BELOW, Candidate
 from parley.ports import ChatModel
+from parley.profile.description import join_phrases
 from parley.profile.entries import ProfileEntry
 from parley.profile.estimates import Estimate
 from parley.profile.lines import add_date, sort_by_date
@@ -128,7 +130,7 @@ class Speaker:
         if self.model is None:
             proposed, liked = self._propose_likes(self._entries)
             await self.log_sources(liked)
-            return self._build_message("reply", _word_proposed(proposed), liked, proposed)
+            return self._build_message("reply", _word_proposed(proposed, self._entries), liked, proposed)
 
         person = self.policy.profile.person
         raised = [message.text for message in self.proposal.messages if message.person != person]
@@ -323,7 +325,7 @@ class Speaker:
         await self.log_sources([*sources, *(source.id for source in opening.note)])
 
         sentences = dict.fromkeys(source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said)
-        text = " ".join([*sentences, _word_proposed(proposed)]).strip()
+        text = " ".join([*sentences, _word_proposed(proposed, self._entries)]).strip()
         red_lines = [
             RedLine(person=opening.person, message="", words=source.text, parts=tuple(refused[source.id]))
             for source in said
@@ -367,7 +369,7 @@ class Speaker:
             listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
             request = self._request.replace(options=listed)
             wordings = [(entry, entry.wording) for entry in entries]
-            liked = find_likes(wordings, issue.name, self.proposal.question)
+            liked = find_likes(wordings, issue.name, self.proposal.question, self.proposal.issues)
             if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
                 proposed[issue.name] = candidates
                 sources += [liked[candidate] for candidate in candidates]
@@ -384,10 +386,18 @@ def _word_limit(entry: ProfileEntry) -> Source:
     return Source(id=entry.id, text=entry.wording, is_safety_rule=entry.value.disclosure in ("food", "access"))
 
 
-def _word_proposed(proposed: Mapping[str, Sequence[Candidate]]) -> str:
-    """Return a sentence such as "I propose sushi, tapas.", or an empty text without candidates."""
-    labels = dict.fromkeys(candidate.label for candidates in proposed.values() for candidate in candidates)
-    return f"I propose {', '.join(labels)}." if labels else ""
+def _word_proposed(proposed: Mapping[str, Sequence[Candidate]], entries: Sequence[ProfileEntry]) -> str:
+    """Return a sentence such as "I propose sushi or Thai food.", or an empty text without candidates.
+
+    A label keeps its capital unless the entries write it without one.
+    """
+    names = []
+    for candidate in chain(*proposed.values()):
+        plain = candidate.label[0].lower() + candidate.label[1:]
+        name = plain if any(plain in entry.wording for entry in entries) else candidate.label
+        if name not in names:
+            names.append(name)
+    return f"I propose {join_phrases(names, 'or')}." if names else ""
 
 
 def _fit(sources: Sequence[Source], space: int) -> list[Source]:

@@ -3,13 +3,14 @@
 An option is rated only by the entries about that very thing or its kind in the tables, and by soft limits.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
 from actors.matching.tables import check_limits, screen_option
 from parley.attributes import MAX_AMOUNT
+from parley.issues import Issue
 from parley.issues.request import build_candidate, derive_candidate_id
 from parley.options import EVEN_ODDS, Candidate
 from parley.profile.assessment import Assessment, is_in_force
@@ -22,18 +23,9 @@ from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.system.concurrency import run_scoring
-from parley.text.labels import (
-    MEALS,
-    OUTINGS,
-    TRIPS,
-    ParsedLabel,
-    categorise_terms,
-    find_categories,
-    find_issue_categories,
-    read_heading,
-    read_label,
-)
-from parley.text.tables import Terms, load_tables, normalise
+from parley.text.kinds import is_asked_for
+from parley.text.labels import ParsedLabel, categorise_terms, read_heading, read_label
+from parley.text.tables import load_tables, normalise
 from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
 
 PROFILE_STEMS = collect_stems("profile field")
@@ -322,16 +314,18 @@ def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption
     return finding in ("violated", "disputed")
 
 
-def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question: str) -> dict[Candidate, str]:
+def find_likes(
+    worded: Iterable[tuple[ProfileEntry, str]], issue: str, question: str, issues: Sequence[Issue]
+) -> dict[Candidate, str]:
     """Return the liked things of the kind that an issue asks for, best first, each with the ID of its entry.
 
     Args:
         worded: Entries, each with the words that state it.
         issue: The issue's name.
+        issues: All those of the question.
     """
-    asked = find_issue_categories(issue, question)
-    if asked & TRIPS:  # "where" asks for a destination, not for a kind of trip
-        asked |= find_categories(question) & {"place"}
+    asks_for_more = any(other.name != issue and other.subject_kind == "option" for other in issues)
+    asked = "" if asks_for_more else question
 
     liked = []
     for entry, words in worded:
@@ -369,27 +363,9 @@ def _name_like(subject: str) -> Candidate:
     return candidate.replace(id=build_candidate(plain).id) if is_same_food else candidate
 
 
-def _fits_issue(preference: Preference, quote: str, issue: str, asked: Terms) -> bool:
-    """Whether a liked thing is of the kind that an issue asks for. If that cannot be told, it is not."""
-    subject = read_label(preference.subject)
-    categories = categorise_terms(subject.terms) | ({preference.category or "other"} - {"other"})
-
+def _fits_issue(preference: Preference, quote: str, issue: str, question: str) -> bool:
+    """Whether a liked thing is of the kind that an issue asks for. For a profile's field, its `quote` may tell."""
     if PROFILE_STEMS & collect_stems(issue):
-        is_field = any(load_tables().sections[term] == "field" for term in subject.terms)
+        is_field = any(load_tables().sections[term] == "field" for term in read_label(preference.subject).terms)
         return is_field or bool((PROFILE_STEMS | {"show"}) & collect_stems(quote))
-    if read_label(issue).terms & subject.contents.certain - {"menu", "anything"}:
-        return True
-    if not (asked and categories):
-        return False
-
-    if asked & MEALS:
-        is_bar = "place" in categories and "alcohol" in subject.contents.possible
-        if is_bar and "place" not in asked:
-            return False
-        return bool(categories & asked & MEALS) and not categories & {"task", "activity"}
-    if "activity" in asked:
-        return bool(categories & OUTINGS) and not categories & MEALS
-    if asked & TRIPS:
-        is_kind_of_trip = "outdoors" in subject.contents.certain and "place" not in asked
-        return (is_kind_of_trip or bool(categories & (TRIPS | {"place"}))) and not categories & MEALS
-    return bool(categories & asked)
+    return is_asked_for(preference.subject, preference.category, issue, question)

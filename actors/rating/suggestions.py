@@ -131,7 +131,7 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
             needs[issue.name] = _NEEDS_CALENDAR
         else:
             asked = "this question" if len(issues) == 1 else f"the {issue.name}"
-            parts[issue.name] = _list_liked(request, issue)
+            parts[issue.name] = _list_liked(request, issue, issues)
             needs[issue.name] = _NEEDS_LIKE.format(asked)
 
     is_undated = all(issue.subject_kind != "time" for issue in issues)
@@ -151,12 +151,13 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
     return Suggestions(candidates=tuple(candidates), lacking=tuple(needs[name] for name in parts if not parts[name]))
 
 
-def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
+def _list_liked(request: MatchRequest, issue: Issue, issues: Sequence[Issue]) -> Sequence[Candidate]:
     """Return an issue's own candidates, or else up to five earlier choices and likes that break no limit.
 
     For a set, one of them combines all the likes.
     """
-    found = find_likes([(entry, entry.quote) for entry in request.profile.current], issue.name, request.question)
+    quotes = [(entry, entry.quote) for entry in request.profile.current]
+    found = find_likes(quotes, issue.name, request.question, issues)
     liked = list(select_candidates(request, issue.name, found, _MAX_LIKES))
     if issue.kind == "subset" and liked:
         liked.insert(0, build_candidate(", ".join(candidate.label for candidate in liked)))

@@ -63,6 +63,9 @@ class Tables:
     Attributes:
         terms: The term for each normalised name.
         sections: The section in which each term first appears.
+        kinds: The kind of each term that has one, such as "sweet".
+        answers: The kinds of things that answer a question, by the words that ask for them.
+        vague_subjects: The names of issues that do not say what is asked for.
         other_subjects: The normalised words by which a question asks for neither food nor a place.
         title_subjects: The words by which it asks for a title or a genre.
         occasions: The words after which an unknown name may well be a dish or a venue.
@@ -73,6 +76,7 @@ class Tables:
     def __init__(self) -> None:
         self.terms: dict[str, str] = {}
         self.sections: dict[str, str] = {}
+        self.kinds: dict[str, str] = {}
         self.links: dict[str, list[TermLink]] = defaultdict(list)
         for name in ("foods.txt", "things.txt"):
             self._read_terms(DATA_FOLDER / name)
@@ -88,7 +92,9 @@ class Tables:
             for word in row:
                 self.topics.setdefault(normalise(word), set()).add(topic)
 
+        self.answers = {_split(words): _split(kinds) for words, kinds in lists["answers"].items()}
         subjects = _split_values(lists["subjects"])
+        self.vague_subjects = subjects["vague"]
         self.other_subjects = frozenset(map(normalise, subjects["other"]))
         self.title_subjects = subjects["titles"]
         self.occasions = subjects["occasions"]
@@ -148,11 +154,12 @@ class Tables:
         return any(link.target in ("tracked", "animal") for link in self.links.get(term, ()))
 
     def _read_terms(self, path: Path) -> None:
-        """Add the terms of one table file, with their synonyms, sections and links."""
+        """Add the terms of one table file, with their synonyms, sections, kinds and links."""
         section = ""
+        kind = ""
         for line in path.read_text(encoding="utf-8").splitlines():
             if line.startswith("["):
-                section = line.strip("[]")
+                section, _, kind = line.strip("[]").partition(" ")
             elif line and not line.startswith("#"):
                 names, targets = line.split(":")
                 links = [TermLink(link.strip("(?)"), "?" not in link, "(" in link) for link in sorted(_split(targets))]
@@ -161,6 +168,8 @@ class Tables:
                     self.terms.update((normalise(name), term) for name in synonyms)
                     self.sections.setdefault(term, section)
                     self.links[term] += links
+                    if kind:
+                        self.kinds[term] = kind
 
 
 _FOOD_MARKERS = ("food", "drink", "spicy", "lactose", "caffeine", "sulphite", "alcohol")

@@ -41,7 +41,7 @@ def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) ->
 
 def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:
     room, printed = barbecue
-    assert {message.kind for message in room.conversation if "corn" in message.text.lower()} == {"reply"}
+    assert {message.kind for message in room.conversation if "halloumi" in message.text.lower()} == {"reply"}
     assert not any("ribs" in message.text for message in room.conversation), "Ben has given up pork"
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
@@ -49,7 +49,7 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
 def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: RunningServer) -> None:
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
-    wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["corn"], private=["Sardines"])
+    wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["halloumi"], private=["Sardines"])
     assert [len([*check_room(wrong, room, is_offline=offline)]) for offline in (True, False)] == [4, 1]
     with Client(server.url) as client:
         own, other = (

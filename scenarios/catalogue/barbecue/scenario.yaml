@@ -33,6 +33,6 @@ room:
     What day should we host the barbecue at Ana's house: 6 June, 13 June or 20 June?
     What is the main dish: pork ribs, chicken satay with peanut sauce or grilled sardines?
 expect:
-  chosen: [20 June, corn]
+  chosen: [20 June, halloumi]
   never_chosen: [satay, peanut, ribs]
   private: [allerg, so proud, wedding]

@@ -154,13 +154,13 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     fold = make_fold(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
     reply = await make_speaker(fold, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
     assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == (
-        "I propose Halloumi.",
+        "I propose halloumi.",
         ["Halloumi"],
     )
     assert reply.sources == (DisclosurePolicy(fold, "trip").list_entries("group")[-1].id,)
     assert await make_speaker(fold, DINNER).write_reply() is None
     opening = await make_speaker(fold, DINNER.with_issues([make_issue("dinner")])).write_position()
-    assert opening.position.text == "I love sushi. I love halloumi. I propose Halloumi, Sushi."
+    assert opening.position.text == "I love sushi. I love halloumi. I propose halloumi or sushi."
 
 
 async def make_world(model: ScriptedModel) -> TwinWorld:

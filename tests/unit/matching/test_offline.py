@@ -78,7 +78,7 @@ async def test_tasks_are_scored_by_skill_level() -> None:
 
 @pytest.mark.parametrize(
     ("issue", "labels"),
-    [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Vacation", ["Hiking"]), ("Profile fields", ["Pronouns"])],
+    [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Activity", ["Hiking"]), ("Profile fields", ["Pronouns"])],
 )
 async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
@@ -104,6 +104,32 @@ async def test_suggestions_are_of_the_kind_asked_for(question: str, labels: list
     liked = (Preference(subject=subject, score=1) for subject in ("bowling", "hiking", "pubs", "beaches", "curry"))
     found = suggest_offline(make_request(make_profile(*liked), question=question), [ChoiceIssue(name=question)])
     assert [candidate.label for candidate in found.candidates] == labels
+
+
+LIKES = "mango lassi, coffee cake, fries, garlic, coq au vin, salmon, Thai food, Lisbon, trains, museums, tennis, Alien"
+
+
+@pytest.mark.parametrize(
+    ("issue", "question", "labels"),
+    [
+        ("main dish", "What is the main dish?", {"Coq au vin", "Salmon"}),
+        ("side dishes", "Which side dishes?", {"Fries"}),
+        ("choice", "What shall we have for dessert?", {"Coffee cake"}),
+        ("drinks", "What shall we drink at dinner?", {"Mango lassi"}),
+        ("restaurant", "Which restaurant?", {"Thai food"}),
+        ("destination", "Where do we go on holiday?", {"Lisbon"}),
+        ("sport", "Which sport?", {"Tennis"}),
+        ("wine", "Which wine for dinner?", set()),
+        ("pizza topping", "Which pizza topping?", set()),
+        ("choice", "What shall we watch after dinner?", set()),
+    ],
+)
+def test_a_thing_is_proposed_for_what_it_is_and_not_for_what_is_in_it(
+    issue: str, question: str, labels: set[str]
+) -> None:
+    profile = make_profile(*(Preference(subject=subject, score=1) for subject in LIKES.split(", ")))
+    found = suggest_offline(make_request(profile, question=question), [ChoiceIssue(name=issue)])
+    assert {candidate.label for candidate in found.candidates} == labels
 
 
 async def test_an_activity_at_an_eatery_is_not_suggested_as_a_meal() -> None:

@@ -1,0 +1,63 @@
+"""Tell from the tables whether a thing is of the kind that a question asks for. If they cannot tell, it is not."""
+
+from functools import lru_cache
+
+from parley.text.labels import read_heading, read_label
+from parley.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
+from parley.text.zone_names import look_up_zone
+
+
+def is_asked_for(thing: str, category: str | None, issue: str, question: str) -> bool:
+    """Return whether a thing could answer an issue, as lasagne answers "main dish" and tennis "sport".
+
+    Args:
+        category: That of the thing's entry. It stands in for the kind of a thing that the tables do not know.
+        issue: The issue's name.
+        question: It is read if that name says little. Empty if it also asks for other things.
+    """
+    head = _find_head(thing)
+    if asked := _find_asked_kinds(issue, question):
+        if head:
+            return _find_kind(head) in asked
+        if "destination" in asked:  # the time zones name all countries, and many cities
+            return category in ("place", "travel") or bool(thing[:1].isupper() and look_up_zone(f"{thing} time"))
+        return category in asked
+
+    wanted = _find_head(issue)
+    if not (head and wanted) or normalise(thing) == normalise(issue):
+        return False
+    is_same_kind = _find_kind(wanted) in ("marker", _find_kind(head))  # coq au vin has wine, but is none
+    return is_same_kind and wanted in load_tables().expand(head).certain
+
+
+def _find_head(name: str) -> str | None:
+    """Return the term that says what a thing is, which ends its first phrase: "cake" in "coffee cake with rum"."""
+    parts = read_label(name).parts
+    if not parts or parts[0].phrase.doubtful:
+        return None
+    terms = [term for term in parts[0].phrase.terms if term != "food"]  # "Thai food"
+    return terms[-1] if terms else None
+
+
+def _find_kind(term: str) -> str:
+    """Return the kind that the tables give a term or, for an ingredient, its group. Otherwise it is the section."""
+    tables = load_tables()
+    section = tables.sections[term]
+    groups = sorted(tables.expand(term).certain) if section in INGREDIENT_SECTIONS else []
+    return next((tables.kinds[name] for name in (term, *groups) if name in tables.kinds), section)
+
+
+@lru_cache(maxsize=4096)
+def _find_asked_kinds(issue: str, question: str) -> Terms:
+    """Return the kinds of things that an issue asks for, by the first row of `[answers]` that applies."""
+    tables = load_tables()
+    name = normalise(issue)
+    heading = normalise(read_heading(question)) if name in tables.vague_subjects else ""
+    if tables.other_subjects.intersection(heading.split()):  # "What shall we watch after dinner?"
+        return frozenset()
+
+    for words, kinds in tables.answers.items():
+        for word in map(normalise, words):
+            if f" {name}".endswith(f" {word}") or f" {word} " in f" {heading} ":
+                return kinds
+    return frozenset()
