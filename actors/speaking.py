@@ -31,7 +31,7 @@ from parley.profile.lines import add_date, sort_by_date
 from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Preference
 from parley.records import Value
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, RedLine, Source
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, CandidateStance, Message, MessageKind, Opening, RedLine, Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.schedule import load_zone
@@ -46,6 +46,7 @@ _PLAN_QUOTE_TOKENS = 1_000  # One prompt reads the quotes of all members.
 _MAX_POST_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
+_MIN_STANCE_LEAN = 0.3  # "I do not mind it" takes no side.
 
 
 class Speech(Value):
@@ -331,7 +332,20 @@ class Speaker:
             for source in said
             if source.id in refused
         ]
-        return opening.replace(position=self._build_message("position", text, sources, proposed), red_lines=red_lines)
+        position = self._build_message("position", text, sources, proposed)
+        if position:
+            position = position.replace(stances=self._list_stances(said))
+        return opening.replace(position=position, red_lines=red_lines)
+
+    def _list_stances(self, said: Sequence[Source]) -> list[CandidateStance]:
+        """List the candidates that these statements are plainly for or against. A guess takes no side."""
+        ids = {source.id for source in said}
+        stances = []
+        for issue, candidate, estimate in self._rate_listed([entry for entry in self._entries if entry.id in ids]):
+            is_plain = estimate.basis == "stated" and abs(estimate.lean) >= _MIN_STANCE_LEAN
+            if is_plain and issue.commits(self.policy.profile.person, candidate):
+                stances.append(CandidateStance(issue=issue.name, candidate=candidate.id, is_for=estimate.lean > 0))
+        return stances
 
     def _rate_listed(self, entries: Sequence[ProfileEntry]) -> Iterator[tuple[Issue, Candidate, Estimate]]:
         """Yield the offline estimates that these entries give each candidate of each issue."""
@@ -370,10 +384,17 @@ class Speaker:
             request = self._request.replace(options=listed)
             wordings = [(entry, entry.wording) for entry in entries]
             liked = find_likes(wordings, issue.name, self.proposal.question, self.proposal.issues)
-            if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
+            new = [like for like in liked if not _is_listed(like, issue)]
+            if candidates := select_candidates(request, issue.name, new, issue.max_suggestions):
                 proposed[issue.name] = candidates
                 sources += [liked[candidate] for candidate in candidates]
         return proposed, sources
+
+
+def _is_listed(like: Candidate, issue: Issue) -> bool:
+    """Return whether an option of the issue has all the words of a like, as "grilled sardines" has for "sardines"."""
+    stems = collect_stems(like.label)
+    return any(stems < collect_stems(candidate.label) for candidate in issue.candidates)
 
 
 def _word_entry(entry: ProfileEntry) -> Source:

@@ -7,7 +7,7 @@ writes the same sections from what is public.
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import chain
+from itertools import islice
 from string import digits
 from zoneinfo import ZoneInfo
 
@@ -23,8 +23,9 @@ from negotiation.understanding import describe_ignored_dates
 from negotiation.visibility import Reader, Visibility
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
+from parley.issues import Issue
 from parley.issues.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
-from parley.options import MEDIATED, Option
+from parley.options import MEDIATED, Candidate, Option
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DraftRecord, Message
@@ -41,7 +42,7 @@ _OUTCOMES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
     "tied": "Chosen at random after a tie",
-    "no_opinion": "Nothing was decided: nobody has given an opinion on this yet",
+    "no_opinion": "Nothing was decided: nobody's opinion on this is known yet",
     "no_candidates": "Nothing was decided: no workable option was found",
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
     "none_acceptable": "Nothing was decided: none of these options will do",
@@ -71,10 +72,14 @@ _PENDING: dict[PendingReason, str] = {
 }
 _AWAITING_CONSENT = "A proposal is waiting to be confirmed."
 _VOTES = {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be.", "no": "{} voted against {}."}
-_PLAIN_RULES = {
-    "star": "It came first when the two best rated options were compared.",
-    "approval": "No other possible option has more support.",
+_LIKES = {"for": ("{} likes it", "{} like it"), "against": ("{} dislikes it", "{} dislike it")}
+"""How one person, and several, are said to take a side. It stays true if a question about what to drop was misread."""
+_SIDES = {
+    "yes_no": {"for": ("{} is for it", "{} are for it"), "against": ("{} is against it", "{} are against it")},
+    "assignment": {"for": ("it suits {}",), "against": ("it does not suit {}",)},
 }
+_PLAIN_RULES = ("star", "approval")
+"""The voting rules that a record does not name."""
 
 
 def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
@@ -230,12 +235,14 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
         return f"Nothing is decided yet. {_AWAITING_CONSENT}"
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
+    if result.outcome == "no_candidates" and not any(issue.candidates or issue.decides_time for issue in asked.issues):
+        return "Nothing was decided: the twins found nothing suitable to propose."
     if result.outcome == "no_opinion" and any(part.reason == "unrated" for part in result.ineligible):
         return "Nothing was decided: too few have rated the options."
     if result.winner is None:
         return f"{_OUTCOMES[result.outcome]}."
 
-    status = "Best guess" if result.is_best_guess else _OUTCOMES[result.outcome]
+    status = "Best guess" if result.is_best_guess and result.outcome != "tied" else _OUTCOMES[result.outcome]
     if result.provisional:
         status = "Provisional, and chosen at random after a tie" if result.outcome == "tied" else "Provisional"
     if asked.plan and (_is_refusal(result.winner, asked) or result.outcome == "tied"):
@@ -309,6 +316,7 @@ class _Writer:
         self._asked = self._config.proposal
         self._is_open = self._history.status == "open"
         self._tasks = shown.round.pool.tasks if shown.round.pool and result.outcome != "failed" else TaskReport()
+        self._twins_count = len(shown.votes.voters) < len(self._asked.participants)
 
         visible = {message.id for message in shown.list_messages()}
         self._messages = [message for message in self._history.debate.list_messages() if message.id in visible]
@@ -397,22 +405,22 @@ class _Writer:
         """Write the record's lines by section without a mediator: decision, reasons, alternatives and so on."""
         winner = self.winner
         alternatives = [] if _awaits_consent(self._sealed) else list(self._list_rejected())
+        written = [message for message in self._messages if not message.by_twin]
         if winner is None:
             reasons = [self._explain_no_winner()]
-            return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
+            return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(written)}
 
-        proposing = [message for message in self._messages if _proposes(message, winner)]
         crossed = {red_line.message: red_line.words for red_line in self._history.debate.list_crossed(winner)}
-        refusals = [message.replace(text=crossed[message.id]) for message in self._messages if crossed.get(message.id)]
-        remaining = [message for message in self._messages if message not in proposing]
-        others = [message for message in remaining if message.text != crossed.get(message.id)]
-        support = self._report_votes(winner, in_favour=True)
+        in_prose = [message for message in self._messages if not message.stances]
+        refusals = [message.replace(text=crossed[message.id]) for message in in_prose if crossed.get(message.id)]
+        support = [*self._report_votes(winner, in_favour=True), *self._report_stances(winner, in_favour=True)]
+        dissent = [*self._report_votes(winner, in_favour=False), *self._report_stances(winner, in_favour=False)]
         return {
             "decision": list(self._state_decision(winner)),
-            "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
+            "reasons": [*support, self._explain_winner(winner), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*self._quote(refusals), *self._report_votes(winner, in_favour=False)],
-            "positions": self._quote(others),
+            "dissent": [*dissent, *self._quote(refusals)],
+            "positions": self._quote([message for message in written if message.text != crossed.get(message.id)]),
         }
 
     def _list_open_points(self) -> Iterator[str]:
@@ -435,7 +443,7 @@ class _Writer:
         yield from self._cite_context("unknown")
 
         if result.best_guess and not (self._is_open or self.headline):
-            yield "Some preferences were estimated, so people's own votes could change the result."
+            yield "The twins do not know everybody's view, so people's own votes could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
         yield self._suggest_repair() or ("" if result.winner else self._suggest_next_step())
@@ -462,8 +470,17 @@ class _Writer:
         if is_by_code or any(task.hours and not task.is_fixed for task in asked.tasks):
             yield from self._list_task_assumptions()
         if self.winner and is_by_code:
-            twins_count = len(self._shown.votes.voters) < len(asked.participants) or bool(self._result.ruled_out)
-            yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
+            yield describe_assumption(asked.issues, is_guessed=self._is_motion_guessed())
+
+    def _is_motion_guessed(self) -> bool:
+        """Return whether twins answered a yes or no from tastes that only touch on it, without an LLM.
+
+        They would misread "Shall we cancel the karaoke?". In a choice, the reasons say that the best liked has won.
+        """
+        motions = {issue.name for issue in self._asked.issues if issue.kind == "yes_no"}
+        addressed = {stance.issue for message in self._messages for stance in message.stances}
+        rests_on_twins = self._twins_count or bool(self._result.ruled_out)
+        return self._config.is_read_offline and rests_on_twins and bool(motions - addressed)
 
     def _state_decision(self, winner: Option) -> Iterator[str]:
         """Yield the lines of the decision: each issue's choice, any optional items, and each person's tasks."""
@@ -494,11 +511,13 @@ class _Writer:
             offer = self._format_attendance(result.accepted)
             return f"No time suits everybody, so the organiser accepted the best attended: {offer}."
         if result.outcome == "tied":
-            return "The ballots do not separate the best options."
+            return ""
         if winner.wording:
             return "The mediator proposed it, and most ballots accept it."
         if asked.plan:
             return "The plan was counted item by item. Its review has the findings."
+        if any(issue.goal == "give_up" for issue in asked.issues):  # a note says what wins
+            return ""
         if asked.counting_note:
             return asked.counting_note
 
@@ -510,8 +529,12 @@ class _Writer:
         if all(ineligible & {("", rival.id), *rival.parts} for rival in rivals):
             return "It is the only option left." if result.ruled_out and not rivals else ""
         if all(_is_refusal(rival, asked) for rival in rivals):
-            return "On balance, the ballots are for it."
-        return _PLAIN_RULES.get(self._config.rule) or describe_win(self._config.rule)
+            return ""
+        if self._config.rule not in _PLAIN_RULES:
+            return describe_win(self._config.rule)
+        if not self._twins_count:  # the named votes say it all
+            return ""
+        return "It is the best liked of the options left." if result.ruled_out else "It is the best-liked option."
 
     def _explain_no_winner(self) -> str:
         """Return one sentence on why nothing won, or "" if there is nothing to add to the headline."""
@@ -539,6 +562,69 @@ class _Writer:
 
         lines = [sentence.format(names, _join(listed)) for (sentence, names), listed in subjects.items()]
         return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
+
+    def _report_stances(self, winner: Option, *, in_favour: bool) -> list[str]:
+        """Return sentences on who has spoken for the winner's parts if `in_favour`, or else against them.
+
+        No name may point to the owner of a limit. So there are none while a limit is in doubt, and where something is
+        ruled out, nobody is named as the only one who wanted what is left.
+        """
+        if winner.wording or any(check.kind == "limit" for check in self._result.pending):
+            return []
+
+        fewest = 2 if in_favour and self._result.ruled_out else 1
+        lines = []
+        for issue, chosen in self._asked.list_parts(winner):
+            is_declined = issue.declines(chosen)
+            candidate = issue.candidates[0] if is_declined else chosen  # people speak of the "yes"
+            side = "for" if in_favour != is_declined else "against"
+            people = self._collect_sides(issue, candidate).get(side, set())
+            if len(people) >= fewest:
+                lines.append(self._describe_sides(issue, candidate, {side: people}))
+        return lines[:_MAX_LISTED]
+
+    def _collect_sides(self, issue: Issue, candidate: Candidate) -> dict[str, set[str]]:
+        """Return who has spoken "for" and "against" a candidate, without empty sides. A vote replaces what was said.
+
+        What is ruled out has no sides, as they would show whose veto it can be.
+        """
+        if candidate.label in self._result.ruled_out or issue.goal == "give_up":
+            return {}
+
+        speakers = set(self._asked.participants).difference(self._shown.votes.voters)
+        supporters, opponents = _find_sides(self._messages, issue.name, candidate)
+        sides = {"for": supporters & speakers, "against": opponents & speakers}
+        return {side: people for side, people in sides.items() if people}
+
+    def _describe_sides(self, issue: Issue, candidate: Candidate, sides: Mapping[str, set[str]]) -> str:
+        """Return a sentence such as "Sushi: Ana and Ben like it; Cleo dislikes it."."""
+        clauses = []
+        for side, people in sides.items():
+            forms = _SIDES.get(issue.kind, _LIKES)[side]
+            form = forms[0] if len(people) == 1 else forms[-1]
+            clauses.append(form.format(self._config.format_names(people)))
+        return f"{_capitalise(issue.find_subject(candidate).label)}: {'; '.join(clauses)}."
+
+    def _report_lost_proposal(self) -> Iterator[str]:
+        """Yield who has voted against the mediator's proposal, if something else has won and nobody has vetoed it."""
+        for option in self._shown.options:
+            if not (option.wording and self.winner) or option.id == self.winner.id:
+                continue
+            is_vetoed = any(veto.option == option.id for veto in self._sealed.tally.vetoes)
+            scores = self._shown.votes.collect_whole_scores(option)
+            opponents = [person for person, score in scores.items() if find_answer(score) == "no"]
+            if opponents and not is_vetoed:
+                names = self._config.format_names(opponents)
+                yield f"{names} voted against the mediator's proposal: {label_winner(option, self._asked)}."
+
+    def _list_outvoted(self, named: set[str]) -> Iterator[str]:
+        """Yield who is for and against each candidate that has not won, unless its label is `named` already."""
+        chosen = self.winner.parts if self.winner else ()
+        for issue in self._shown.list_issues():
+            for candidate in issue.candidates if issue.judges_candidates else ():
+                is_new = (issue.name, candidate.id) not in chosen and candidate.label not in named
+                if is_new and (sides := self._collect_sides(issue, candidate)):
+                    yield self._describe_sides(issue, candidate, sides)
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
         """Yield a row for the whole winner, and for each part unless it is the mediator's proposal.
@@ -568,12 +654,14 @@ class _Writer:
             yield subject, not issue.declines(chosen), scores
 
     def _list_rejected(self) -> Iterator[str]:
-        """Name each option that could not win once, under the first reason that applies."""
+        """Name each option that could not win once, under the first reason that applies, and then the outvoted."""
         result = self._result
+        listed = [candidate.label for issue in self._asked.issues for candidate in issue.candidates]
+        ruled_out = [label for label in (*listed, *result.ruled_out) if label in result.ruled_out]
         reasons = {
             "Over budget": [candidate.label for candidate in self._asked.list_over_budget()],
             "Already past": [part.label for part in result.ineligible if part.reason == "past"],
-            "Ruled out": [] if result.accepted or self._asked.plan else result.ruled_out,
+            "Ruled out": [] if result.accepted or self._asked.plan else ruled_out,
             "Refused by most who have a view": [part.label for part in result.ineligible if part.reason == "refused"],
             "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }
@@ -584,6 +672,8 @@ class _Writer:
             yield _format_list(reason, [f"“{label}”" if label == "yes" else label for label in new])
             named.update(labels)
         yield from self._cite_context("violated")
+        yield from self._report_lost_proposal()
+        yield from islice(self._list_outvoted(named), _MAX_LISTED)
 
     def _suggest_repair(self) -> str:
         """Say what to do about a count that lacked an answer of the LLM or of a twin."""
@@ -610,7 +700,7 @@ class _Writer:
                 is_final = self._config.wait_for_people
                 return "The organiser can reopen the room." if is_final else "Members can reopen the room and vote."
             case "no_candidates" if self._asked.open_issues:
-                return "Anybody in the room can suggest an option on their ballot."
+                return "List some options in the question, or suggest an option on your ballot."
             case "incomplete" if self._asked.is_left_to_solver:
                 return "The organiser can allow more time, or plan fewer tasks at once."
             case "all_vetoed" if self._asked.tasks:
@@ -653,7 +743,7 @@ class _Writer:
             if len(text) > _MAX_QUOTE_LENGTH:
                 text = f"{text[:_MAX_QUOTE_LENGTH].rsplit(' ', 1)[0]}…"
             speaker = f"{name}'s twin" if message.by_twin else name
-            lines.append(f"{speaker} wrote {quote_text(text)}")
+            lines.append(f"{speaker}: {quote_text(text)}")
         return [*lines, "The room has the whole conversation."] if len(messages) > len(lines) else lines
 
 
@@ -673,10 +763,22 @@ def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> s
     return f"The room was counted again. This replaces its earlier result: {label}."
 
 
-def _proposes(message: Message, option: Option) -> bool:
-    """Return whether a message put forward any part of an option, judging by labels."""
-    labels = {candidate.label.casefold() for choice in option.choices for candidate in choice.candidates}
-    return any(candidate.label.casefold() in labels for candidate in chain(*message.proposed.values()))
+def _find_sides(messages: Iterable[Message], issue: str, candidate: Candidate) -> tuple[set[str], set[str]]:
+    """Return the IDs of those whose messages are for a candidate of an issue, and of those who are against it.
+
+    Proposing it is being for it. Whoever has said both is on neither side.
+    """
+    supporters = set()
+    opponents = set()
+    for message in messages:
+        for proposed in message.proposed.get(issue, ()):
+            if proposed.id == candidate.id or proposed.label.casefold() == candidate.label.casefold():
+                supporters.add(message.person)
+        for stance in message.stances:
+            if (stance.issue, stance.candidate) == (issue, candidate.id):
+                side = supporters if stance.is_for else opponents
+                side.add(message.person)
+    return supporters - opponents, opponents - supporters
 
 
 def _is_refusal(option: Option, asked: RoomQuestion) -> bool:

@@ -28,7 +28,7 @@ class SubsetIssue(ListIssue):
     is_swappable = False
     reports_ties = False
     max_suggestions = 10
-    counting_note = "Each item was voted on separately."
+    counting_note = "These are the best-liked items."
 
     kind: Literal["subset"] = "subset"
     seats: int | None = Field(default=None, ge=1)

@@ -38,6 +38,14 @@ class Source(Value):
     is_safety_rule: bool = Field(default=False, exclude_if=lambda is_rule: not is_rule)
 
 
+class CandidateStance(Value):
+    """A message speaks for or against the candidate with this ID, in the issue with this name."""
+
+    issue: str
+    candidate: str
+    is_for: bool
+
+
 class Message(Value):
     """Words under a person's name.
 
@@ -49,6 +57,7 @@ class Message(Value):
         used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.
         reserve: Those that a position left out, and that could answer another member. Never published.
         proposed: The candidates that it adds to a room, by issue name.
+        stances: What its words say of the listed candidates, if code wrote them.
     """
 
     kind: MessageKind = "comment"
@@ -61,6 +70,7 @@ class Message(Value):
     used: tuple[str, ...] = ()
     reserve: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+    stances: tuple[CandidateStance, ...] = Field(default=(), exclude_if=lambda stances: not stances)
 
     @property
     def cited(self) -> tuple[str, ...]:

@@ -229,6 +229,6 @@ def _describe_vote(vote: VoteOut, winner: str) -> str:
     sentences = []
     if winner in vote.scores:
         sentences.append(f"Rates the result {vote.scores[winner]:.1f} of 5.")
-    if not sentences or vote.scores[winner] < max(vote.scores.values()):
+    if not sentences or vote.choice not in ("", winner):
         sentences.append(f"First choice: {vote.label}.")
     return " ".join(sentences)

@@ -111,14 +111,16 @@ class HiddenWords:
         match event:
             case PositionWritten(opening=opening):
                 if opening.position and version not in self._standing:
-                    opening = opening.replace(position=opening.position.replace(text=ERASED), red_lines=())
+                    opening = opening.replace(position=_erase_message(opening.position), red_lines=())
                 if version in self._hidden_notes:
                     opening = opening.replace(note=_blank(opening.note))
                 return PositionWritten(opening=opening)
             case TwinReplied(message=Message() as message):
-                return event.replace(message=message.replace(text=ERASED))
-            case Submitted(submission=Message() | NoteCorrected() as said):
-                return event.replace(submission=said.replace(text=ERASED))
+                return event.replace(message=_erase_message(message))
+            case Submitted(submission=Message() as message):
+                return event.replace(submission=_erase_message(message))
+            case Submitted(submission=NoteCorrected() as note):
+                return event.replace(submission=note.replace(text=ERASED))
             case BallotCast(ballot=ballot):
                 return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
             case TextDrafted(text=text) | PassEnded(text=text) if text:
@@ -128,6 +130,11 @@ class HiddenWords:
                 return PlanAdvised()
             case _:
                 return event
+
+
+def _erase_message(message: Message) -> Message:
+    """Return a message without its words, and without what they were for or against."""
+    return message.replace(text=ERASED, stances=())
 
 
 def remove_limits(event: JournalEvent, person: str, erased: Collection[str]) -> JournalEvent:

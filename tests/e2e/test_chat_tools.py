@@ -37,14 +37,14 @@ def test_an_explanation_is_kept_until_words_in_its_room_are_withdrawn(client: Ap
     notes = {"olga": {"notes.md": "I love pizza."}, "piet": {"notes.md": "I like pizza."}}
     olga, piet = people = client.create_group("chat-reasons", notes)
     client.opt_in(olga, "chat-reasons")
-    assert "I love pizza" in str(client.decide("chat-reasons", "Dinner: pizza or sushi?", people)["record"])
+    assert "likes it" in str(client.decide("chat-reasons", "Dinner: pizza or sushi?", people)["record"])
     assert "Decided: pizza" in use(client, piet, "explain_decision")["answer"]
-    assert "I love pizza" in client.http.get(f"/twin/{piet}/sessions/tools").text
+    assert "likes it" in client.http.get(f"/twin/{piet}/sessions/tools").text
 
     client.api.change_disclosure(olga, "chat-reasons", mode="only_vote")
     use(client, piet, "explain_decision")
     stored = client.http.get(f"/twin/{piet}/sessions/tools").text
-    assert "I love pizza" not in stored
+    assert "likes it" not in stored
     assert "Decided: pizza" in stored
 
 
@@ -83,11 +83,11 @@ def test_reasons_go_only_to_their_readers_and_a_superseded_room_says_so(client: 
     def ask_why(person: str) -> dict[str, Any]:
         return client.ask(person, "What did we decide about dinner, and why?", session_id="why", message_id="m1")
 
-    assert "I love pizza" in ask_why(sam)["answer"]
+    assert "likes it" in ask_why(sam)["answer"]
     assert '"Decided: pizza."' in ask_why(absent)["answer"]
-    assert "I love pizza" not in str(ask_why(absent))
+    assert "likes it" not in str(ask_why(absent))
     client.api.change_disclosure(rita, "chat-log", mode="only_vote")
-    assert "I love pizza" not in str(ask_why(sam))
+    assert "likes it" not in str(ask_why(sam))
 
     client.decide(
         "chat-log", "Supper: pizza or stew?", [rita, sam], supersedes=[client.api.list_decisions("chat-log")[0].id]

@@ -14,7 +14,7 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
         client.opt_in(person, "log")
     client.decide("log", DINNER, people)
     [first] = client.api.list_decisions("log", q="pizza")
-    assert "I love pizza" in str(first.reasons)
+    assert "like it" in str(first.reasons)
     preview = client.api.preview_room(project="log", question="Tea or gin?", participants=people, supersedes=[first.id])
     assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
 
@@ -42,7 +42,9 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert client.api.list_decisions("log", superseded=True)[-1].reasons == first.reasons != ()
     for person in people:
         client.api.change_disclosure(person, "log", mode="only_vote")
-    assert "I love pizza" not in str([stored, client.api.list_decisions("log", superseded=True)])
+    remaining = str([stored, client.api.list_decisions("log", superseded=True)])
+    assert "I love pizza" not in remaining
+    assert "like it" not in remaining
     client.api.delete_room(room["room_id"])
     assert [decision.id for decision in client.api.list_decisions("log", q="lunch")] == [first.id]
     assert not client.room(first.room_id)["follow_up"]["superseded"]

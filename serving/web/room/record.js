@@ -62,13 +62,17 @@ export function renderOutcome(state) {
  */
 export function renderReasons(state) {
   const { record, room_id: id } = state;
-  const isAssumed = record.sections.some(({ lines }) => lines.includes(state.understanding.assumption));
+  const { assumption } = state.understanding;
+  const mayReverse =
+    state.may_manage && Boolean(assumption) && record.written_by === "code" && Boolean(state.result?.winner);
+  const isStated = record.sections.some(({ lines }) => lines.includes(assumption));
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
+    mayReverse && !isStated && h("p", h("small", assumption)),
     actions(
       Boolean(record.count || record.sections.length) && quietButton("Download the record", saveRecord),
-      state.may_manage && isAssumed && renderReversal(state),
+      mayReverse && renderReversal(state),
     ),
   ];
 }

@@ -29,7 +29,7 @@ def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, cl
     people = client.create_group("watched", {"ida": {}, "jon": {}})
     room = client.open_room("watched", "Pizza or sushi?", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.expect_text("nobody has given an opinion")
+    tab.expect_text("opinion on this is known")
     tab.check_layout("undecided")
     tab.press("Ida")
     tab.page.get_by_role("radiogroup", name="Sushi").get_by_role("radio", name="Yes").check()

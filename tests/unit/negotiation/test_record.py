@@ -5,13 +5,13 @@ from uuid import uuid4
 import pytest
 from markdown_it import MarkdownIt
 
+from negotiation.commands import CastVote
 from negotiation.record import build_record, format_markdown
 from negotiation.visibility import Reader
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
-from tests.fakes.room_people import ScriptedTwin
-from tests.unit.negotiation.outing import EXPLANATION, Outing
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 
@@ -43,21 +43,44 @@ async def decide(room: Outing) -> DecisionRecord:
     return build_record(await room.history(), Reader("ana", insider=True))
 
 
-async def test_positions_are_quoted_as_the_twins_and_never_as_votes() -> None:
+async def test_positions_say_who_likes_what_and_are_never_votes() -> None:
     group = await gather("ana", "cem")
     poll = Poll(group, await group.decide("bowling", "karaoke"))
     record = await read(poll)
     text = format_markdown(record)
-    assert "Ana's twin wrote" in text
-    assert "I love bowling" in text
-    assert "I love karaoke" in text
+    assert list_lines(record, "reasons") == ["Bowling: Ana likes it.", "It is the best-liked option."]
+    assert list_lines(record, "alternatives") == ["Karaoke: Cem likes it; Ana dislikes it."]
     assert record.headline.startswith("This crosses Cem's red line. ")
-    assert list_lines(record, "dissent")
+    assert list_lines(record, "dissent") == ["Bowling: Cem dislikes it."]
     assert "voted" not in text
     assert record.count == "AI twins stood in for all 4 participants, who have not answered in person."
     outside = await read(poll, "outsider")
-    assert "love" not in format_markdown(outside)
+    assert "likes it" not in format_markdown(outside)
     assert outside.headline.startswith("This crosses a participant's")
+
+
+async def debate(*options: str, **diaries: str) -> Poll:
+    group = await Group.create(**diaries)
+    for person in diaries:
+        await group.allow_everything(person)
+    return Poll(group, await group.decide(*options, wait_for_people=True))
+
+
+@pytest.mark.parametrize(("dish", "allergen"), [("satay", "peanuts"), ("falafel", "sesame")])
+async def test_no_name_points_to_the_owner_of_a_veto_or_a_doubt(dish: str, allergen: str) -> None:
+    own = f"I am allergic to {allergen}." + (" I love pizza." if dish == "satay" else "")
+    poll = await debate(dish, "pizza", ana=own, ben=f"I love {dish}.", cem=f"I love {dish}.")
+    record = await read(poll, "ben")
+    assert dish in f"{record.headline} {record.sections}".lower()
+    assert not any(name in str(record.sections) for name in ("Ana", "Ben", "Cem"))
+
+
+async def test_a_vote_replaces_what_its_twin_said() -> None:
+    poll = await debate("sushi", "pizza", ana="I love sushi.", ben="I love sushi.", cem="I love sushi.")
+    await poll.vote(cem="ny")
+    record = await read(poll)
+    assert list_lines(record, "reasons")[0] == "Sushi: Ana and Ben like it."
+    assert list_lines(record, "dissent") == ["Cem voted against sushi."]
 
 
 @pytest.mark.parametrize("terms", [{"secret": True}, {"mode": "poll"}])
@@ -82,7 +105,7 @@ async def test_dissent_follows_the_last_vote(ballot: str, dissent: list[str]) ->
 async def test_a_row_that_is_left_to_the_twin_is_no_named_vote() -> None:
     poll = await Poll.open(ask("dinner", "sushi", "pizza"), ana="I love sushi.")
     await poll.vote(ana="-n", ben="yn", cem="ny")
-    assert list_lines(await read(poll), "reasons")[-1] == "Ben voted for sushi."
+    assert list_lines(await read(poll), "reasons")[0] == "Ben voted for sushi."
 
 
 async def test_only_a_closed_room_has_a_decision() -> None:
@@ -121,6 +144,14 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     }
 
 
+async def test_the_record_says_whose_vote_moved_the_result_away_from_the_proposal() -> None:
+    room = Outing(PROPOSAL, wait_for_people=True)
+    await room.run()
+    await room.run(CastVote("ana", proposal="no").parse(await room.history()).submission)
+    record = build_record(await room.history(), Reader("ben", insider=True))
+    assert list_lines(record, "alternatives") == ["Ana voted against the mediator's proposal: Lido."]
+
+
 async def test_an_absent_twin_is_not_worded_as_a_fact_about_its_person() -> None:
     room = Outing()
     room.cara.fails_in = frozenset({"ballot"})
@@ -132,14 +163,17 @@ async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
     room.ana.rules_out = frozenset({"hill"})
     room.cara.rules_out = frozenset({"lake"})
     assert [section.lines for section in (await decide(room)).sections] == [
-        ("Ruled out: hill and lake.",),
+        ("Ruled out: lake and hill.",),
         ("The organiser can offer other options.",),
     ]
 
 
 async def test_a_long_debate_still_fits_a_page() -> None:
-    twins = [ScriptedTwin(f"p{n}", {"lake": 5}, says="I want to swim. " * 50) for n in range(30)]
-    text = format_markdown(await decide(Outing(twins=twins)))
+    poll = await Poll.open(ask("place", "lake", "hill"))
+    for _ in range(30):
+        await poll.submit(Message(id=str(uuid4()), person="cem", text=f"{uuid4()} " + "I want to swim. " * 50))
+    await poll.vote(ana="yn")
+    text = format_markdown(await read(poll))
     assert "I want to swim." in text
     assert len(text.split()) < 500
 

@@ -30,48 +30,39 @@ CASES = {
         [FOOD],
         ("yy-", "yny", "~yy"),
         diary=ALLERGY,
-        leading="Pizza leads. Waiting for 1 more person. | It came first when the two best rated options were"
-        " compared. | Ana and Ben voted for pizza. | Ruled out: satay. | Assumed: the best-"
-        "liked option wins.",
-        public="Decided: pizza. | It came first when the two best rated options were compared. | Ana and Ben"
-        " voted for pizza. | Cem can accept pizza if need be. | Ruled out: satay. | Assumed: "
-        "the best-liked option wins.",
-        secret="Decided: pizza. | It came first when the two best rated options were compared. | Ruled out"
-        ": satay. | Assumed: the best-liked option wins.",
+        leading="Pizza leads. Waiting for 1 more person. | Ana and Ben voted for pizza. | It is the best liked of the"
+        " options left. | Ruled out: satay.",
+        public="Decided: pizza. | Ana and Ben voted for pizza. | Cem can accept pizza if need be. | Ruled out: satay.",
+        secret="Decided: pizza. | It is the best liked of the options left. | Ruled out: satay.",
     ),
     "outvoted": Case(
         [ask("colour", "green", "white")],
         ("yn", "ny", "y~"),
         leading="No option is ahead so far. Waiting for 1 more person.",
-        public="Decided: green. | It came first when the two best rated options were compared. | Ana and Cem"
-        " voted for green. | Ben voted against green.",
-        secret="Decided: green. | It came first when the two best rated options were compared. | Assumed: "
-        "the best-liked option wins.",
+        public="Decided: green. | Ana and Cem voted for green. | Ben voted against green.",
+        secret="Decided: green. | It is the best-liked option.",
     ),
     "day": Case(
         [DAYS],
         ("y~", "y~", "ny"),
-        leading="22 January 2031 leads. Waiting for 1 more person. | It came first when the two "
-        "best rated options were compared. | Ana and Ben voted for 22 January 2031.",
-        public="Decided: 23 January 2031. | It is the only option left. | Cem "
-        "voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 if need be. | Ruled out"
-        ": 22 January 2031.",
+        leading="22 January 2031 leads. Waiting for 1 more person. | Ana and Ben voted for 22 January 2031. | It is "
+        "the best-liked option.",
+        public="Decided: 23 January 2031. | Cem voted for 23 January 2031. | Ana and Ben can accept 23 January 2031 "
+        "if need be. | It is the only option left. | Ruled out: 22 January 2031.",
         secret="Decided: 23 January 2031. | It is the only option left. | Ruled out: 22 January 2031.",
     ),
     "best attended": Case(
         [DAYS],
         ("y~", "yn", "ny"),
-        leading="22 January 2031 leads. Waiting for 1 more person. | It is the only option left"
-        ". | Ana and Ben voted for 22 January 2031. | Ruled out: 23 January "
-        "2031.",
-        public="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 "
-        "January 2031 and 23 January 2031. | Best attended: 22 January 2031 (without Cem); 23 January 2031 "
-        "(without Ben). | The organiser can accept one of these, or offer other times. Nobody who cannot come"
-        " will be booked.",
-        secret="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 "
-        "January 2031 and 23 January 2031. | Best attended: 22 January 2031 (not everybody can come); 23 "
-        "January 2031 (not everybody can come). | The organiser can accept one of these, or offer other "
-        "times. Nobody who cannot come will be booked.",
+        leading="22 January 2031 leads. Waiting for 1 more person. | Ana and Ben voted for 22 January 2031. | It is "
+        "the only option left. | Ruled out: 23 January 2031.",
+        public="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 January 2031 and "
+        "23 January 2031. | Best attended: 22 January 2031 (without Cem); 23 January 2031 (without Ben). | "
+        "The organiser can accept one of these, or offer other times. Nobody who cannot come will be booked.",
+        secret="Nothing was decided: there is no option that everybody can accept. | Ruled out: 22 January 2031 and "
+        "23 January 2031. | Best attended: 22 January 2031 (not everybody can come); 23 January 2031 (not "
+        "everybody can come). | The organiser can accept one of these, or offer other times. Nobody who "
+        "cannot come will be booked.",
     ),
     "none acceptable": Case(
         [ask("day", "22 January 2020", "23 January 2031", kind="day")],
@@ -87,62 +78,55 @@ CASES = {
         [ask("snacks", "crisps", "olives", "peanuts", kind="subset", personal=True)],
         ("yn-", "yyy", "yyy"),
         diary=ALLERGY,
-        leading="Crisps leads. Waiting for 1 more person. | Crisps | Optional, for those who want it: olives. | Each "
-        "item was voted on separately. | Ana and Ben voted for crisps. | Ruled out: peanuts. "
-        "| Assumed: the best-liked options win.",
-        public="Decided: crisps. | Crisps | Optional, for those who want it: olives. | Each item was voted on "
-        "separately. | Ana, Ben and Cem voted for crisps. | Ruled out: peanuts. | Assumed: "
-        "the best-liked options win.",
-        secret="Decided: crisps. | Crisps | Optional, for those who want it: olives. | Each item was voted on "
-        "separately. | Ruled out: peanuts. | Assumed: the best-liked options win.",
+        leading="Crisps leads. Waiting for 1 more person. | Crisps | Optional, for those who want it: olives. | Ana "
+        "and Ben voted for crisps. | These are the best-liked items. | Ruled out: peanuts.",
+        public="Decided: crisps. | Crisps | Optional, for those who want it: olives. | Ana, Ben and Cem voted for "
+        "crisps. | These are the best-liked items. | Ruled out: peanuts.",
+        secret="Decided: crisps. | Crisps | Optional, for those who want it: olives. | These are the best-liked "
+        "items. | Ruled out: peanuts.",
     ),
     "tasks": Case(
         [ask(name, kind="assignment") for name in ("gutters", "lawn", "fence")],
         ("ny~", "yy~", "~~y"),
-        leading="In the lead: a split of 3 tasks. Waiting for 1 more person. | Ana: fence | Ben: gutters; lawn | This"
-        " split weighs what each person likes and is good at against their workload. | Ben voted for taking "
-        "on “gutters” and taking on “lawn”. | Ana can accept taking on “fence” if need be.",
-        public="Decided: a split of 3 tasks. | Ben: gutters; lawn | Cem: fence | This split weighs what each person "
-        "likes and is good at against their workload. | Ben voted for taking on “gutters” and taking on "
-        "“lawn”. | Cem voted for taking on “fence”.",
+        leading="In the lead: a split of 3 tasks. Waiting for 1 more person. | Ana: fence | Ben: gutters; lawn | Ben "
+        "voted for taking on “gutters” and taking on “lawn”. | Ana can accept taking on “fence” if need be. |"
+        " This split weighs what each person likes and is good at against their workload.",
+        public="Decided: a split of 3 tasks. | Ben: gutters; lawn | Cem: fence | Ben voted for taking on “gutters” "
+        "and taking on “lawn”. | Cem voted for taking on “fence”. | This split weighs what each person likes "
+        "and is good at against their workload.",
         secret="Decided: a split of 3 tasks. | Ben: gutters; lawn | Cem: fence | This split weighs what each person "
         "likes and is good at against their workload.",
     ),
     "yes": Case(
         [TENT],
         ("y", "n", "~"),
-        leading="So far, the answer is no. Waiting for 1 more person. | There is no majority for it. | Ben voted"
-        " against it. | Ana voted for it. | Assumed: whoever likes what the question names says yes.",
-        public="Decided: yes. | On balance, the ballots are for it. | Ana voted for it. | Cem can accept it if"
-        " need be. | Ben voted against it.",
-        secret="Decided: yes. | On balance, the ballots are for it. | Assumed: whoever likes what the question"
-        " names says yes.",
+        leading="So far, the answer is no. Waiting for 1 more person. | Ben voted against it. | There is no majority "
+        "for it. | Ana voted for it. | Assumed: whoever likes what the question names says yes.",
+        public="Decided: yes. | Ana voted for it. | Cem can accept it if need be. | Ben voted against it.",
+        secret="Decided: yes. | Assumed: whoever likes what the question names says yes.",
     ),
     "no": Case(
         [TENT],
         ("n", "y", "n"),
-        leading="So far, the answer is no. Waiting for 1 more person. | There is no majority for it. | Ana voted"
-        " against it. | Ben voted for it. | Assumed: whoever likes what the question names says yes.",
-        public="Decided: no. | There is no majority for it. | Ana and Cem voted against it. | "
-        "Refused by most who have a view: Buy a tent. | Ben voted for it.",
-        secret="Decided: no. | There is no majority for it. | Refused by most who have a view: "
-        "Buy a tent. | Assumed: whoever likes what the question names says yes.",
+        leading="So far, the answer is no. Waiting for 1 more person. | Ana voted against it. | There is no majority "
+        "for it. | Ben voted for it. | Assumed: whoever likes what the question names says yes.",
+        public="Decided: no. | Ana and Cem voted against it. | There is no majority for it. | Refused by most who "
+        "have a view: Buy a tent. | Ben voted for it.",
+        secret="Decided: no. | There is no majority for it. | Refused by most who have a view: Buy a tent. | "
+        "Assumed: whoever likes what the question names says yes.",
     ),
     "several issues": Case(
         [DAYS, FOOD],
         ("ny~y-", "y~~yy", "yy~yy"),
         diary=ALLERGY,
         leading="In the lead: 23 January 2031 · sushi. Waiting for 1 more person. | Day: 23 January 2031 | Food: "
-        "sushi | It came first when the two best rated options were compared. | Ana voted for 23 January "
-        "2031. | Ana and Ben voted for sushi. | Ben can accept 23 January 2031 if need be. | Ruled out"
-        ": 22 January 2031 and satay. | Assumed: the best-liked option wins.",
-        public="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It came first when the two "
-        "best rated options were compared. | Ana and Cem voted for 23 January 2031. | Ana, Ben and Cem voted "
-        "for sushi. | Ben can accept 23 January 2031 if need be. | Ruled out: 22 January 2031"
-        " and satay. | Assumed: the best-liked option wins.",
-        secret="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It came first when the two "
-        "best rated options were compared. | Ruled out: 22 January 2031 and satay. | Assumed:"
-        " the best-liked option wins.",
+        "sushi | Ana voted for 23 January 2031. | Ana and Ben voted for sushi. | Ben can accept 23 January "
+        "2031 if need be. | It is the best liked of the options left. | Ruled out: 22 January 2031 and satay.",
+        public="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | Ana and Cem voted for 23 "
+        "January 2031. | Ana, Ben and Cem voted for sushi. | Ben can accept 23 January 2031 if need be. | "
+        "Ruled out: 22 January 2031 and satay.",
+        secret="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It is the best liked of the"
+        " options left. | Ruled out: 22 January 2031 and satay.",
     ),
 }
 

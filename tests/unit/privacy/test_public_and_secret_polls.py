@@ -102,9 +102,9 @@ async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None
     await poll.submit(CloseRequested(accept=offered["22 January 2031"].option))
     assert await poll.read_text("ana") == [
         "Decided: 22 January 2031.",
+        "Ben and Cem voted for 22 January 2031.",
         "No time suits everybody, so the organiser accepted the best attended: "
         "22 January 2031 (not everybody can come).",
-        "Ben and Cem voted for 22 January 2031.",
     ]
 
 

@@ -55,6 +55,14 @@ async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -
     assert room.current.result.winner.parts == {(room.get_config().proposal.issues[0].name, "a")}
 
 
+async def test_an_erased_position_no_longer_tells_what_it_was_for() -> None:
+    group = await Group.create(ana="I love sushi.", ben="")
+    await group.allow_everything("ana")
+    events = await group.world.journal.read(room_address(await group.decide("sushi", "pizza")))
+    assert RoomHistory(events).debate.messages[0].content.stances
+    assert not erase("ana", events).debate.messages[0].content.stances
+
+
 def test_timed_option_is_redacted_or_withdrawn() -> None:
     timed = {"start": "2026-06-13T19:00:00Z", "end": "2026-06-13T21:00:00Z"}
     options = [{"label": "At Ana's place", **timed}, {"label": "Park", **timed}]
