@@ -60,9 +60,12 @@ _KEEP_IT_HERE = (
     r"\b(?:this|that|it) (?:goes no|(?:must not|mustn't|can'?t) go any) further\b|\b(?:our (?:little )?secret|(?:this is|that'?s|that is|that was) (?:private|not public))(?=(?: yet| btw| though| ok)?\s*(?:$|[^\w\s]))"
 )
 _WANTS_IT_UNKNOWN = rf"\b(?:don'?t|do not) want (?:{_OTHERS}|\w+) (?:to know|knowing|to find out|finding out)\b|\brather (?:no ?(?:one|body)(?: else)? knew|(?:{_OTHERS}|\w+) (?:didn'?t|did not) know)\b"
+_OPENS_ASIDE = r"(?:^\W*|[,;:(] ?|\b(?:and|but|so|also|ok|btw|just|only|strictly|this|that|is|was|\w+'s|thats) |\b(?:keep|kept|stay|remain)\w* (?:[\w']+ ){0,8})"
+_BETWEEN_US = rf"(?:{_OPENS_ASIDE}between (?:us|the two of us)|\bbetween (?:(?:you|u) (?:and|&) (?:me|i)|me (?:and|&) (?:you|u)|ourselves))\b(?! (?:and|two|three|four|five|all|we|there)\b)"
+"""Matches "keep it between us", but not what a group has or shares between them."""
 SECRECY_REQUEST = _compile_keywords(
     rf"{_MUST_NOT_LEARN}|{_DO_NOT_TELL}|{_KEEP_IT_HERE}|{_WANTS_IT_UNKNOWN}|"
-    r"\b(?:strictly|just|only|stays?) between us\b|\bbetween (?:us|(?:you|u) (?:and|&) (?:me|i)|me (?:and|&) (?:you|u)|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
+    rf"\b(?:strictly|just|only|stays?) between us\b|{_BETWEEN_US}|"
     r"\b(?:is|it'?s|that'?s|stays|remains|treat this as) (?:a |an |my |still |all |top[ -]|big |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
     r"\btell no[ -]?(?:one|body)\b|\bnot a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"

@@ -309,3 +309,8 @@ def test_request_covers_the_previous_message_or_sentence(wording: str) -> None:
 )
 def test_a_view_on_what_to_publish_is_no_request(view: str) -> None:
     assert not find_confidential_spans(view)
+
+
+@pytest.mark.parametrize("text", ["We have two cars between us.", "Let's split the bill between the two of us."])
+def test_what_people_have_between_them_is_no_secret(text: str) -> None:
+    assert list_shared_texts(("Ana", text)) == [text]
