@@ -55,9 +55,16 @@ def list_lines(fold: ProfileFold) -> list[EntryLine]:
     lines = []
     for entry in sorted(entries, key=rank_by_time):
         statement = statements[entry.id]
-        text = " ".join(write_line(entry, fold.profile).split())
+        text = " ".join(f"{write_line(entry, fold.profile)} {_write_note(statement)}".split())
         lines.append(EntryLine(entry.id, statement, entry.category, statement.value.describe(), text))
     return lines
+
+
+def _write_note(statement: Statement) -> str:
+    """Return what the mediator is told of a need that only an LLM has kept back, which shows what is secret about it."""
+    is_kept_back = statement.private and statement.audience == "mediator" and statement.origin == "llm"
+    is_own_choice = statement.confidential or statement.correction is not None
+    return f"[Note: {statement.wording}]" if is_kept_back and statement.wording and not is_own_choice else ""
 
 
 def measure_lines(lines: Iterable[EntryLine]) -> int:

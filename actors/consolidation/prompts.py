@@ -19,7 +19,8 @@ a food ends no allergy or diet. Age alone ends nothing.
 repeats: the later line says all that the earlier one says, so that it can stand for both. The same topic is not \
 enough: no figure, name, condition or other detail may be lost. The exception is a line marked !, which the person \
 has restricted. Pair it with every line that says the same or gives it away, in more detail or in less. A line that \
-states a view or a wish does not give away its secret cause.
+states a view or a wish does not give away its secret cause. If a line has a note, judge from that what is secret: \
+people often ask openly for what they need for a secret reason, and then the two lines are no pair.
 
 Most lines are in no pair, and identical lines need none.
 

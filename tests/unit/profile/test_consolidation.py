@@ -284,3 +284,12 @@ async def test_a_held_entry_is_spoken_if_its_person_gives_it_to_the_group(ana: A
     ids = await ana.like("chess", audience="group", wording="I like chess.", is_held=True)
     await ana.append(build_correction(ana.memory.fold, ids, "group", "key", ana.tick()))
     assert [entry.id for entry in (await ana.load_policy()).list_sayable()] == ids
+
+
+@pytest.mark.parametrize("confidential", [False, True])
+async def test_a_note_tells_what_is_secret_unless_the_person_asked_for_secrecy(ana: Ana, confidential: bool) -> None:
+    note = "I need Wednesdays, but nobody should ask why."
+    await ana.like("Wednesdays", private=True, confidential=confidential, audience="mediator", wording=note)
+    await ana.like("a weekly slot")
+    await ana.consolidate()
+    assert (note in ana.llm.requests[0]) != confidential
