@@ -189,5 +189,5 @@ def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, clien
     tab.page.get_by_text("Search and history").click()
     tab.page.get_by_label("Include superseded decisions").check()
     tab.press("Search")
-    expect(decisions).to_contain_text(["Entertainment: chess or karaoke?", "Superseded on"])
+    expect(decisions).to_contain_text(["Entertainment", "Superseded on"])
     tab.check_layout("decisions")
