@@ -10,7 +10,7 @@ from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.options import Candidate
+from parley.options import MEDIATED, Candidate
 from parley.ports import Clock
 from parley.profile.answers import record_answer
 from parley.profile.decisions import NOT_CHOSEN_SCORE, OwnChoice
@@ -96,17 +96,23 @@ class ChoiceLearner:
             if not scores:
                 continue
 
+            subject = f"{room}#{issue.name}"
+            if lesson.why is None:
+                why = await self._recall_reason(uid, subject)
+            else:
+                why = "" if events else lesson.why
+
             task = f"{issue.name}: " if issue.subject_kind == "task" else ""
             rated = (
                 rate_option(task + candidate.label, score, lesson.expected.get((issue.name, candidate.id)))
                 for candidate, score in scores.items()
             )
             decision = OwnChoice(
-                subject=f"{room}#{issue.name}",
+                subject=subject,
                 question=proposal.format_question(issue),
                 options=tuple(rated),
                 at=await self._next_time(uid),
-                why="" if events else lesson.why,
+                why=why,
                 goal=issue.goal,
                 is_secret=proposal.is_secret,
                 is_agreement=lesson.is_agreement,
@@ -168,10 +174,12 @@ class ChoiceLearner:
         """Build retractions for the issues that the vote `before` scored and its replacement omits."""
         submission = lesson.given
         proposal = lesson.proposal
+        covered_all = any(mark.issue == MEDIATED for mark in before.marks)
+        scored = [issue for issue in proposal.issues if covered_all or _score_candidates(before, issue, lesson)]
         omitted = {
             f"{room_address(proposal.room)}#{issue.name}"
-            for issue in proposal.issues
-            if _score_candidates(before, issue, lesson) and not _score_candidates(submission, issue, lesson)
+            for issue in scored
+            if not _score_candidates(submission, issue, lesson)
         }
 
         events: list[NewEvent] = []
@@ -199,6 +207,13 @@ class ChoiceLearner:
         """List a person's stored choices on one matter. For a vote, `subject` is "room/ID#issue"."""
         found = await self._journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
         return [choice for choice in found if choice.event.decision.subject == subject]
+
+    async def _recall_reason(self, uid: str, subject: str) -> str:
+        """Return the reason for a person's standing choice on one matter, or "" if there is none."""
+        choices = await self._list_choices(uid, subject)
+        if choices and await self._is_still_valid(choices[-1]):
+            return choices[-1].event.decision.why
+        return ""
 
     async def _is_still_valid(self, choice: NewEvent) -> bool:
         """Return whether a stored choice has been neither retracted nor ended by its person."""

@@ -8,7 +8,7 @@ from negotiation.outcomes.responses import find_leader
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
-from parley.options import Option
+from parley.options import MEDIATED, Option
 from parley.rooms.lessons import GoalLesson, Lesson, VoteLesson
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Agreed, CandidateAnswer, IssuesReviewed, Mark, Submission, Vote
@@ -33,21 +33,49 @@ def find_lesson(history: RoomHistory, submission: Submission, paper: BallotPaper
 
 
 def list_closing_lessons(history: RoomHistory, winner: Option | None, members: Collection[str]) -> list[VoteLesson]:
-    """Return the agreements of `members` again, if the room is about to adopt candidates that the mediator wrote."""
-    if winner is None:
-        return []
-    adopted = _collect_adopted(history)
-    invented = {candidate.id for choice in winner.choices for candidate in choice.candidates if candidate.is_invented}
-    if invented <= adopted:
+    """Return what `members` have said to the mediator's proposal, if the room is about to adopt it."""
+    if winner is None or not winner.wording:
         return []
 
+    adopted = _collect_adopted(history)
+    invented = _collect_invented(winner)
     proposal = history.build_proposal(history.current)
     lessons = []
     for person in members:
-        if OwnVote(person, history.get_submissions()).find_agreement(winner):
-            lesson = _describe_agreement(history, person, winner, proposal)
-            lessons.append(replace(lesson, adopted=adopted | invented))
-    return lessons
+        own = OwnVote(person, history.get_submissions())
+        if own.find_agreement(winner):
+            if invented - adopted:  # The twin has learnt the rest at once.
+                lessons.append(_describe_agreement(history, person, winner, proposal))
+        elif vote := _spread_answer(own, winner, proposal):
+            lessons.append(VoteLesson(vote, proposal, (), find_twin_ratings(history, person), adopted))
+    return [replace(lesson, adopted=adopted | invented, why=None) for lesson in lessons]
+
+
+def _spread_answer(own: OwnVote, option: Option, proposal: RoomQuestion) -> Vote | None:
+    """Turn a person's answer to the mediator's option into marks on its parts, beside their others on those issues.
+
+    A no counts only against what the mediator added: they may like a listed part, and object to its conditions.
+    A part that they marked separately keeps that mark. Returns None if the answer adds nothing.
+    """
+    answer = own.marks.get((MEDIATED, option.id))
+    if answer is None or not answer.mark.is_rating:
+        return None
+
+    parts = [mark for mark in _mark_parts(option, own.person, proposal) if mark.target not in own.marks]
+    if not answer.mark.is_in_favour:
+        parts = [mark for mark in parts if mark.candidate in _collect_invented(option)]
+    if not parts:
+        return None
+
+    issues = {mark.issue for mark in parts}
+    standing = [marked.mark for marked in own.marks.values() if marked.mark.issue in issues]
+    answered = [mark.replace(score=answer.mark.score) for mark in parts]
+    return Vote(person=own.person, marks=(*standing, *answered))
+
+
+def _collect_invented(option: Option) -> set[str]:
+    """Return the IDs of an option's candidates that the mediator wrote."""
+    return {candidate.id for choice in option.choices for candidate in choice.candidates if candidate.is_invented}
 
 
 def _collect_adopted(history: RoomHistory) -> set[str]:

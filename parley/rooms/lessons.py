@@ -18,7 +18,7 @@ class VoteLesson:
         options: The complete answers on the ballot. They map the option IDs in a vote's `scores` to candidates.
         expected: The ratings on the twin's ballot, by issue name and candidate ID. Empty if it has cast none.
         adopted: The IDs of the candidates with which the room has closed. Nobody can withdraw those.
-        why: The person's reason.
+        why: The person's reason. None keeps the one that they gave with their vote.
         replaced: Their earlier vote, which this one ends.
         objections: Those that their twin has raised against the items of a plan.
         is_agreement: They only agreed to what led, and rated nothing.
@@ -29,7 +29,7 @@ class VoteLesson:
     options: Sequence[Option]
     expected: Mapping[tuple[str, str], Rating]
     adopted: Collection[str]
-    why: str = ""
+    why: str | None = ""
     replaced: Vote | None = None
     objections: Sequence[Objection] = ()
     is_agreement: bool = False
