@@ -5,6 +5,7 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 
 from collections.abc import Iterable, Sequence
 
+from actors.profile.releases import SourceRelease
 from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotRow
 from negotiation.view import RoomState
 from parley.people import Project
@@ -14,7 +15,7 @@ from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.participants import OwnBallot
 from serving.api.planning import Brief, InquiryOut, ReportItem
-from serving.api.rooms import RoomOut
+from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
 
 _MAX_MESSAGES = 20
@@ -110,6 +111,17 @@ def report_message(message: PublicMessage) -> Json:
     return {"posted": message.describe()}
 
 
+def report_response(receipt: SubmissionOut) -> Json:
+    """Report whether a room took a person's word that their twin's ballot stands."""
+    return {"done": True} if receipt.id else {"notice": "Nothing has changed. See get_room."}
+
+
+def report_sources(releases: Sequence[SourceRelease]) -> Json:
+    """Report each source with examples of what could be said from it, and whether it is released."""
+    sources = [release.model_dump(mode="json", exclude={"has_chosen"}) for release in releases]
+    return {"sources": list(map(_drop_empty, sources))}
+
+
 def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
     """Map the label of each ballot row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
     rows = {}
@@ -132,7 +144,9 @@ def _report_ballot(ballot: OwnBallot) -> Json:
     proposal = ballot.proposal and ballot.proposal.model_dump(include={"id", "wording", "answer"}, exclude_none=True)
     if proposal and ballot.proposal and ballot.proposal.in_doubt:
         proposal["caution"] = caution
-    return _drop_empty({"options": options, "proposal": proposal, "notice": ballot.notice})
+    return _drop_empty({"options": options, "proposal": proposal, "notice": ballot.notice}) | {
+        "version": ballot.version
+    }
 
 
 def _describe_votes(row: GridRow, state: RoomState) -> str:

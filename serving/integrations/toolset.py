@@ -8,7 +8,7 @@ from pydantic import Field, model_validator
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
-from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms
+from serving.api import chat, messages, notifications, participants, planning, projects, questions, releases, rooms
 from serving.api.chat import ChatIn, ChatOut
 from serving.api.rooms import SubmissionOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
@@ -25,10 +25,12 @@ _ROUTE = re.compile(r"(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}-]*[\w}]")
 _TOOLS_BY_ROUTE = {
     "GET /me": "list_projects",
     "GET /people/[^/]+/questions": "get_inbox",
+    "GET /people/[^/]+/releases": "list_sources",
     "GET /projects/[^/]+/decisions": "get_brief",
     "GET /rooms/[^/]+": "get_room",
     "POST /plans": "submit_plan",
     "POST /rooms": "open_room",
+    "POST /rooms/[^/]+/reopen": "reopen_room",
 }
 
 
@@ -110,6 +112,36 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
 
     vote = VoteIn(answers=answers, version=ballot.version, **body.model_dump(exclude={"answers"}))
     return await votes.cast_vote(services, access, id, uid, vote)
+
+
+async def _accept_ballot(
+    services: Services, access: Access, id: Uid, uid: Uid, version: int, proposal_id: str = ""
+) -> SubmissionOut:
+    """Accept the very ballot that the agent has read. Raises RequestError (409) if it has other options by now."""
+    return await participants.accept_ballot(services, access, id, uid, version, proposal_id)
+
+
+async def _leave_to_twin(services: Services, access: Access, id: Uid, uid: Uid) -> SubmissionOut:
+    """Let the ballot of a person's twin stand, whatever leads."""
+    return await participants.accept_ballot(services, access, id, uid, delegate=True)
+
+
+async def _list_sources(services: Services, access: Access, id: Uid, uid: Uid) -> Json:
+    """Report a person's sources as they stand in a room."""
+    return reports.report_sources(await releases.list_releases(services, access, uid, room=id))
+
+
+async def _release_source(
+    services: Services, access: Access, id: Uid, uid: Uid, source: Uid, take_back: bool = False
+) -> Json:
+    """Release a source in a room, or take it back from the room's project."""
+    if take_back:
+        room = await rooms.get_room(services, access, id, person=uid)
+        await releases.change_release(services, access, uid, source, releases.ReleaseIn(projects={room.project: False}))
+        return {"done": True}
+
+    released = await releases.release_in_room(services, access, id, uid, source)
+    return {"done": True} | released.model_dump(exclude_none=True)
 
 
 TOOLS = {
@@ -235,6 +267,40 @@ TOOLS = {
         "Pass on your person's own answers to the `ballot` in get_room, after telling them its `notice`. They replace "
         "any earlier vote. No to a time rules it out. Never vote in their place.",
         ["room_id", "answers.option", "answers.answer", "proposal", "proposal_id", "why", "reopen", "person"],
+    ),
+    "accept_ballot": AgentTool(
+        _accept_ballot,
+        "replaces",
+        "Pass on that the `ballot` in get_room looks right to your person. It stays sealed. Show it to them first.",
+        ["room_id", "version", "proposal_id", "person"],
+        reports.report_response,
+        hints={"version": "That of the ballot.", "proposal_id": "The `id` of its `proposal`, if any."},
+    ),
+    "leave_to_twin": AgentTool(
+        _leave_to_twin,
+        "replaces",
+        "Pass on that your person leaves a room to their twin, whatever leads. Only if they say so.",
+        ["room_id", "person"],
+        reports.report_response,
+    ),
+    "reopen_room": AgentTool(
+        changes.reopen_room,
+        "replaces",
+        "Reopen a closed room, only if your person asks for it. Its decision holds until it closes again.",
+        ["room_id"],
+    ),
+    "list_sources": AgentTool(
+        _list_sources,
+        "reads",
+        "List your person's private sources, with what their twin could say from each in a room.",
+        ["room_id", "person"],
+    ),
+    "release_source": AgentTool(
+        _release_source,
+        "replaces",
+        "Let your person's twin speak from a source in a room's whole project (a guest's: in that room). Only if they "
+        "say so, after seeing its `examples` in list_sources.",
+        ["room_id", "source", "take_back", "person"],
     ),
     "post_room_message": AgentTool(
         messages.post_room_message,

@@ -213,6 +213,42 @@ async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer,
     assert list_answers(client, room, team.ben) == {"soup": "yes"}
 
 
+async def test_people_let_their_twins_ballots_stand(server: RunningServer, client: ApiClient, team: Team) -> None:
+    client.ask(team.ben, "I hate soup.")
+    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], expected=2)["room_id"]
+    async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
+        version = (await call_tool(ben, "get_room", room_id=room))["ballot"]["version"]
+        assert "have changed" in await call_expecting_error(ben, "accept_ballot", room_id=room, version=version + 1)
+        await call_tool(ben, "accept_ballot", room_id=room, version=version)
+        assert (await call_tool(ben, "get_room", room_id=room))["your_response"] == "accepted"
+        assert await call_tool(ana, "leave_to_twin", room_id=room) == {"done": True}
+    assert client.api.get_room(room, person=team.ana, wait_s=30).you.response == "delegated"
+
+
+async def test_only_who_is_entitled_reopens(server: RunningServer, client: ApiClient, team: Team) -> None:
+    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    client.api.change_project(team.id, owner=team.ben)
+    client.api.close_room(room)
+    client.api.wait_for_room(room)
+    async with connect_mcp(server, team.tokens["ben"]) as ben, connect_mcp(server, team.tokens["planner"]) as planner:
+        assert "done" not in await call_tool(ben, "leave_to_twin", room_id=room)
+        assert (await call_expecting_error(planner, "reopen_room", room_id=room)).startswith("403")
+        await call_tool(ben, "reopen_room", room_id=room)
+    assert client.api.wait_for_room(room).status == "open"
+
+
+async def test_a_source_is_taken_back_and_released(server: RunningServer, client: ApiClient, team: Team) -> None:
+    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    async with connect_mcp(server, team.tokens["ben"]) as ben:
+        await call_tool(ben, "release_source", room_id=room, source="told", take_back=True)
+        [kept] = (await call_tool(ben, "list_sources", room_id=room))["sources"]
+        await call_tool(ben, "release_source", room_id=room, source=kept["source"])
+        [released] = (await call_tool(ben, "list_sources", room_id=room))["sources"]
+    assert kept["examples"] == ["I love grilled corn."]
+    assert "released_to" not in kept
+    assert released["released_to"] == [team.id]
+
+
 @pytest.mark.parametrize("caller", ["planner", "ben"])
 async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiClient, team: Team, caller: str) -> None:
     room = client.decide(team.id, "Bowling or karaoke?", [team.ana, team.ben], wait_for_people=True)["room_id"]
@@ -224,6 +260,10 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
         "agree": {"room_id": room, "option": "karaoke"},
         "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},
         "post_room_message": {"room_id": room, "text": "Karaoke!"},
+        "accept_ballot": {"room_id": room, "version": 0},
+        "leave_to_twin": {"room_id": room},
+        "list_sources": {"room_id": room},
+        "release_source": {"room_id": room, "source": "told"},
         "get_room": {"room_id": room},
     }
     assert calls.keys() == {name for name, tool in TOOLS.items() if "person" in tool.arguments}
