@@ -1,15 +1,15 @@
-"""Commands that read and write a room's comments, and a person's inbox."""
+"""Commands for a room's comments, the sources that a twin may speak from there, and a person's inbox."""
 
 import shlex
 from functools import partial
 from textwrap import indent
 from typing import Annotated
 
-from typer import Argument, Typer
+from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report
 from serving.cli.names import find_person
-from serving.cli.twins import Person
+from serving.cli.twins import Person, RoomId
 
 app = Typer()
 command = partial(app.command, rich_help_panel="Twins and decisions")
@@ -18,7 +18,7 @@ command = partial(app.command, rich_help_panel="Twins and decisions")
 @command()
 def comment(
     person: Person,
-    room: Annotated[str, Argument(help="The room's ID, which ends its link.")],
+    room: RoomId,
     text: Annotated[str | None, Argument(help="If omitted, the conversation is only shown.")] = None,
     url: Url = None,
     as_json: Json = False,
@@ -33,6 +33,48 @@ def comment(
 
     lines = [f"{message.label}:\n{indent(message.text, '  ')}" for message in conversation if message.text]
     report(as_json, conversation, "\n".join(lines) or "Nothing has been said here.")
+
+
+@command()
+def sources(person: Person, room: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """List a person's private sources, with what their twin could say from each in a room."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        releases = client.list_releases(person, room=room)
+
+    lines: list[str] = []
+    for source in releases:
+        if source.released_to:
+            state = "released"
+        elif source.partly_released_to:
+            state = "released in part"
+        else:
+            state = "not released, but this room could use it" if source.is_relevant else "not released"
+        lines.append(f"{source.name} ({source.source}): {state}")
+        lines += [f"  “{example}”" for example in source.examples]
+        if further := source.entries - len(source.examples):
+            lines.append(f"  and {further:,} more")
+    report(as_json, releases, "\n".join(lines) or "Your twin has nothing to speak from.")
+
+
+@command()
+def release(
+    person: Person,
+    room: RoomId,
+    source: Annotated[str, Argument(help="Its ID, which `parley sources` shows in brackets.")],
+    take_back: Annotated[bool, Option("--take-back", help="End the release, and hide what was said from it.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Let a person's twin speak from a source in a room's whole project or, for a guest, in that room."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        if take_back:
+            client.change_release(person, source, projects={client.get_room(room).project: False})
+            notice = "Taken back."
+        else:
+            notice = client.release_in_room(room, person, source).notice or "Released."
+    report(as_json, {"notice": notice}, notice)
 
 
 @command()

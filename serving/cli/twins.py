@@ -8,7 +8,7 @@ from functools import partial
 from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, Literal
 
-from typer import Argument, Option, Typer, confirm
+from typer import Argument, Option, Typer
 
 from serving.cli.console import (
     Json,
@@ -33,6 +33,7 @@ people = Typer(help="Add and list people.", no_args_is_help=True)
 app.add_typer(people, name="people", rich_help_panel=PANEL)
 
 Person = Annotated[str, Argument(help="The person's name or ID.")]
+RoomId = Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")]
 
 
 @people.command("add")
@@ -186,37 +187,8 @@ def decide(
 
         page = client.get_me().page
         print(f"Room: {page.url}#/rooms/{room.room_id}\n{page.notice}".strip(), file=sys.stderr)
-        room = _wait_for_count(client, room.room_id)
-    report(as_json, room, *_describe_room(room), *describe_costs(room.you.cost))
-
-
-@command()
-def agree(
-    person: Person,
-    room_id: Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")],
-    option: Annotated[str | None, Option(help="The `result.id` that they saw. Default: show it, and ask.")] = None,
-    url: Url = None,
-    as_json: Json = False,
-) -> None:
-    """Give a person's own yes to what leads in an open room."""
-    with open_client(url) as client:
-        person = find_person(client, person)
-        option = option or _confirm_leader(_wait_for_count(client, room_id, person))
-        client.agree(room_id, person, option=option)
-        room = _wait_for_count(client, room_id)
-    report(as_json, room, f"You have agreed. {room.record.headline}")
-
-
-def _confirm_leader(room: "models.RoomState") -> str:
-    """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
-    result = room.result
-    if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
-        raise ValueError(f"There is nothing to agree to. {room.record.headline}")
-
-    for line in (*_describe_room(room), *room.you.for_you):
-        print(build_text(line), file=sys.stderr)
-    confirm("Do you agree?", abort=True, err=True)
-    return result.id
+        room = wait_for_count(client, room.room_id)
+    report(as_json, room, *describe_room(room), *describe_costs(room.you.cost))
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
@@ -247,7 +219,7 @@ def _derive_project_id(participants: Sequence[str]) -> str:
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
 
 
-def _wait_for_count(client: "Client", room_id: str, person: str | None = None) -> "models.RoomState":
+def wait_for_count(client: "Client", room_id: str, person: str | None = None) -> "models.RoomState":
     """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr."""
     shown = ""
     try:
@@ -261,7 +233,7 @@ def _wait_for_count(client: "Client", room_id: str, person: str | None = None) -
     return room
 
 
-def _describe_room(room: "models.RoomState") -> Iterator[str]:
+def describe_room(room: "models.RoomState") -> Iterator[str]:
     """Yield the lines to print of a room: its record, its warnings about earlier decisions, and any deadline."""
     yield from filter(None, (room.record.headline, room.record.count))
     for section in room.record.sections:

@@ -68,6 +68,58 @@ def test_agree_shows_what_leads_and_asks(parley: Parley, monkeypatch: pytest.Mon
     assert "nothing to agree to" in parley(f"agree cli-finn {room}", 2)
 
 
+def open_lunch(parley: Parley, first: str, second: str) -> str:
+    for person in (first, second):
+        parley(f"people add {person}")
+        parley(f"chat {person} 'I love pizza. I hate sushi.'")
+    return json.loads(parley(f"decide 'Lunch: pizza or sushi?' --with {first} --with {second} --wait --json"))[
+        "room_id"
+    ]
+
+
+def test_agree_shows_a_person_their_own_part(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+    for person, task in (("cli-fay", "cooking"), ("cli-gil", "driving")):
+        parley(f"people add {person}")
+        parley(f"chat {person} 'I love {task}.'")
+    question = "Who does what: cooking (3 hours), driving (2 hours)?"
+    room = json.loads(parley(f"decide '{question}' --with cli-fay --with cli-gil --wait --json"))["room_id"]
+
+    monkeypatch.setattr("sys.stdin", StringIO("n\nn\n"))
+    assert "You have “cooking”, 3 hours." in parley(f"agree cli-fay {room}", 1)
+    assert "You have “driving”, 2 hours." in parley(f"agree cli-gil {room}", 1)
+
+
+def test_a_person_objects_with_a_vote_and_a_comment(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+    seat = f"cli-hal {open_lunch(parley, 'cli-hal', 'cli-ida')}"
+    assert "Give --yes" in parley(f"vote {seat}", 2)
+    assert "not on the ballot" in parley(f"vote {seat} --yes soup", 2)
+    assert "only one answer" in parley(f"vote {seat} --yes pizza --no Pizza", 2)
+    assert "has no proposal" in parley(f"vote {seat} --proposal no", 2)
+
+    monkeypatch.setattr("sys.stdin", StringIO("y\n"))
+    parley(f"vote {seat} --no Pizza --if-need-be sushi --comment 'The oven is broken.'")
+    assert "- pizza (you: no)\n- sushi (you: if need be)" in parley(f"ballot {seat}")
+    assert "The oven is broken." in parley(f"comment {seat}")
+
+
+def test_twins_ballots_close_a_room_until_it_is_reopened(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+    room = open_lunch(parley, "cli-jo", "cli-lev")
+    monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
+    assert "- pizza (your twin: yes)" in parley(f"accept cli-jo {room}", 1)
+    assert "Waiting for 1 more person." in parley(f"delegate cli-lev {room}")
+    assert "Decided: pizza." in parley(f"accept cli-jo {room}")
+    assert "not open" in parley(f"delegate cli-jo {room}", 2)
+    assert json.loads(parley(f"reopen {room} --json"))["status"] == "open"
+
+
+def test_a_source_is_taken_back_and_released_in_a_room(parley: Parley) -> None:
+    seat = f"cli-max {open_lunch(parley, 'cli-max', 'cli-noa')}"
+    parley(f"release {seat} told --take-back")
+    assert "(told): not released" in parley(f"sources {seat}")
+    parley(f"release {seat} told")
+    assert "(told): released\n" in parley(f"sources {seat}")
+
+
 def test_commands_take_the_name_that_was_added(parley: Parley) -> None:
     assert parley("people add 'Émeric Valdo'") == "Added Émeric Valdo.\n"
     assert parley("people add 'émeric valdo'") == "Updated Émeric Valdo.\n"

@@ -1,0 +1,202 @@
+"""Commands by which a person answers a room, or reopens it."""
+
+import sys
+from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Literal
+
+from typer import Option, Typer, confirm
+
+from serving.cli.console import Json, Url, build_text, open_client, report
+from serving.cli.names import find_person
+from serving.cli.twins import PANEL, Person, RoomId, describe_room, wait_for_count
+
+if TYPE_CHECKING:
+    from negotiation.people.ballot_form import BallotAnswer
+    from parley.client import Client, models
+
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+
+Labels = Annotated[list[str] | None, Option(metavar="OPTION", help="An option on the ballot. Repeatable.")]
+ProposalAnswer = Annotated[
+    Literal["yes", "if_need_be", "no", "cannot"] | None, Option(help="On the mediator's proposal. `cannot` is a veto.")
+]
+
+
+@command()
+def agree(
+    person: Person,
+    room_id: RoomId,
+    option: Annotated[str | None, Option(help="The `result.id` that they saw. Default: show it, and ask.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Give a person's own yes to what leads in an open room."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        option = option or _confirm_leader(wait_for_count(client, room_id, person))
+        client.agree(room_id, person, option=option)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, f"You have agreed. {room.record.headline}")
+
+
+def _confirm_leader(room: "models.RoomState") -> str:
+    """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
+    result = room.result
+    if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
+        raise ValueError(f"There is nothing to agree to. {room.record.headline}")
+
+    _show_and_confirm([*describe_room(room), *room.you.for_you], "Do you agree?")
+    return result.id
+
+
+@command("ballot")
+def show_ballot(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Show a person's ballot, with their own answers and what their twin suggests."""
+    with open_client(url) as client:
+        ballot = _load_ballot(client, room_id, find_person(client, person))
+    report(as_json, ballot, *_describe_ballot(ballot), ballot.notice)
+
+
+@command()
+def vote(
+    person: Person,
+    room_id: RoomId,
+    yes: Labels = None,
+    if_need_be: Labels = None,
+    no: Labels = None,
+    proposal: ProposalAnswer = None,
+    comment: Annotated[str | None, Option(help="Posted in the room, with their name.")] = None,
+    reopen: Annotated[bool, Option("--reopen", help="If the room is closed, reopen it.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Vote or object, in place of any earlier vote. The twin rates what is left out. No to a time rules it out."""
+    if not (yes or if_need_be or no or proposal):
+        raise ValueError("Give --yes, --if-need-be, --no or --proposal. `parley ballot` shows the options.")
+
+    with open_client(url) as client:
+        person = find_person(client, person)
+        ballot = _load_ballot(client, room_id, person)
+        answers = _match_answers(ballot, {"yes": yes, "if_need_be": if_need_be, "no": no})
+        if proposal and not ballot.proposal:
+            raise ValueError("This ballot has no proposal. Answer its options with --yes, --if-need-be or --no.")
+
+        _show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot), ballot.notice], "Send your new vote?")
+        client.cast_vote(
+            room_id,
+            person,
+            answers=answers,
+            proposal=proposal,
+            proposal_id=ballot.proposal.id if ballot.proposal else None,
+            version=ballot.version,
+            why=comment,
+            post_why=bool(comment),
+            reopen=reopen,
+        )
+        room = wait_for_count(client, room_id)
+    report(as_json, room, f"You have voted. {room.record.headline}")
+
+
+@command()
+def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Say "Looks right" to the ballot that a person's twin has filled in. It stays sealed."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        _require_open(wait_for_count(client, room_id))
+        ballot = client.get_ballot(room_id, person)
+        _show_and_confirm(_describe_ballot(ballot), "Does this look right?")
+
+        proposal_id = ballot.proposal.id if ballot.proposal else ""
+        client.accept_ballot(room_id, person, version=ballot.version, proposal_id=proposal_id)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, f"You have accepted your ballot. {room.record.headline}")
+
+
+@command()
+def delegate(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Say "Leave it to my twin": its ballot stands as the person's answer, whatever leads."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        _require_open(client.get_room(room_id))
+        client.accept_ballot(room_id, person, delegate=True)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, f"You have left it to your twin. {room.record.headline}")
+
+
+@command()
+def reopen(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Count a closed room again, with what the twins know now. Its decision holds until it closes again."""
+    with open_client(url) as client:
+        client.reopen_room(room_id)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, *describe_room(room))
+
+
+def _require_open(room: "models.RoomState") -> None:
+    """Raise ValueError unless a room takes answers."""
+    if room.status != "open":
+        raise ValueError(f"The room is not open, so it needs no answer. {room.record.headline}")
+
+
+def _show_and_confirm(lines: Iterable[str], question: str) -> None:
+    """Print lines and a question to stderr, and end the command unless the answer is yes."""
+    for line in lines:
+        print(build_text(line), file=sys.stderr)
+    confirm(question, abort=True, err=True)
+
+
+def _load_ballot(client: "Client", room_id: str, person: str) -> "models.OwnBallot":
+    """Return a person's ballot, once the twins have finished."""
+    wait_for_count(client, room_id)
+    return client.get_ballot(room_id, person)
+
+
+def _list_rows(ballot: "models.OwnBallot") -> Iterator[tuple[str, str, "models.BallotRow"]]:
+    """Yield (label, issue name, row) for each row. With several issues, the labels are "ISSUE: LABEL"."""
+    for section in ballot.sections:
+        for row in section.rows:
+            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
+            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
+            yield label, section.issue, row
+
+
+def _match_answers(
+    ballot: "models.OwnBallot", given: Mapping["BallotAnswer", list[str] | None]
+) -> dict[str, dict[str, "BallotAnswer"]]:
+    """Return the answers by issue name and option ID. Raises ValueError for an unknown or repeated label."""
+    targets = {label.casefold(): (issue, row.option.id) for label, issue, row in _list_rows(ballot)}
+    answers: dict[str, dict[str, BallotAnswer]] = {}
+    for answer, labels in given.items():
+        for label in labels or ():
+            if label.casefold() not in targets:
+                raise ValueError(f"{label!r} is not on the ballot. Write it as `parley ballot` shows it.")
+            issue, option = targets[label.casefold()]
+            if option in answers.setdefault(issue, {}):
+                raise ValueError(f"Give only one answer for {label!r}.")
+            answers[issue][option] = answer
+    return answers
+
+
+def _describe_ballot(ballot: "models.OwnBallot") -> Iterator[str]:
+    """Yield a line for any proposal and for each option, with a warning where a no would be a veto."""
+    caution = "  This may conflict with one of your limits, so a no rules it out."
+    if not ballot.secret:
+        caution += " Others see that no. To stay unnamed, leave it out: if it would win, a private question follows."
+
+    if proposal := ballot.proposal:
+        yield f"Proposal: {proposal.wording}{_describe_answer(proposal.answer)}"
+        if proposal.in_doubt:
+            yield caution
+    for label, _, row in _list_rows(ballot):
+        yield f"- {label}{_describe_answer(row.answer, row.suggested)}"
+        if row.in_doubt:
+            yield caution
+
+
+def _describe_answer(own: str | None, suggested: str | None = None) -> str:
+    """Return a suffix with the person's answer or else their twin's, or "" if neither has one."""
+    answer = own or suggested
+    speaker = "you" if own else "your twin"
+    return f" ({speaker}: {answer.replace('_', ' ')})" if answer else ""
