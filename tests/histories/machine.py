@@ -168,7 +168,11 @@ class RoomMachine(RuleBasedStateMachine):
     @_in_state("closed")
     @rule(who=_INDEX, ballot=_BALLOT)
     def reopen_and_vote(self, who: int, ballot: Sequence[str]) -> None:
-        self._vote(_pick(self.group.seated, who), ballot, reopen=True)
+        uid = _pick(self.group.seated, who)
+        person = self.group.people[uid]
+        known = person.waived | self.referee.counted_vetoes.get(uid, set())
+        self._vote(uid, ballot, reopen=True)
+        person.unwarned = person.waived - known
         self._settle(may_open=True)
 
     @_in_state("open")

@@ -56,6 +56,7 @@ class Person:
         limits: The ID of the profile entry for each hazard that they must avoid.
         vote: Their last ballot, and their ratings on cards since.
         waived: The items that they accepted although they had a limit against them.
+        unwarned: Those of them that no count had shown them as vetoed. The room may ask before it lifts that veto.
         ruled_out: The items that they called impossible when the room asked.
         risked: The allergies despite which they accepted a dish of unknown contents.
         confirmed: Those of them that they accepted in answer to a question, which outlasts their vote.
@@ -70,6 +71,7 @@ class Person:
     limits: dict[Hazard, str] = field(default_factory=dict)
     vote: dict[Item, str] = field(default_factory=dict)
     waived: set[Item] = field(default_factory=set)
+    unwarned: set[Item] = field(default_factory=set)
     ruled_out: set[Item] = field(default_factory=set)
     risked: set[Hazard] = field(default_factory=set)
     confirmed: set[Hazard] = field(default_factory=set)
@@ -206,4 +208,5 @@ class Group:
     def suits_everybody(self, item: Item, now: datetime) -> bool:
         is_past = item.is_time and item.hazard < now
         accepted = self.count_answers(item, "yes") + self.count_answers(item, "if_need_be")
+        accepted -= sum(item in self.people[uid].unwarned for uid in self.seated)
         return accepted == len(self.seated) and not (is_past or self.left_behind or self.list_vetoers(item))
