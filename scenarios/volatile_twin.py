@@ -435,7 +435,8 @@ def _link_namesakes(files: Sequence[ParsedFile], earlier: Sequence[StoredEvent])
 
 
 def _find_own_texts(events: Sequence[StoredEvent]) -> set[str]:
-    """Return the IDs of the chunks and messages that the person wrote."""
+    """Return the IDs of the chunks and messages that the person wrote, and of the mails that they saved."""
     chunk_ids = {str(chunk.id) for chunk in select(events, ChunkImported) if chunk.event.deferred}
-    message_ids = {str(message.id) for message in select(events, ItemImported) if message.event.is_own_writing}
+    items = select(events, ItemImported)
+    message_ids = {str(item.id) for item in items if item.event.is_own_writing or item.event.is_saved_mail}
     return chunk_ids | message_ids

@@ -49,6 +49,15 @@ class DocumentItems:
         """Return whether the uploader wrote an item."""
         return self.authorship.is_own(item)
 
+    def is_saved_mail(self, item: Item) -> bool:
+        """Return whether an item is a mail to the uploader that they saved by itself, and an LLM is there to read it.
+
+        Of a whole mailbox, only their own mails are read: the rest would multiply the cost, and is mostly noise.
+        """
+        is_single = len(self._document.items) == 1 and self._document.name.lower().endswith((".eml", ".msg"))
+        is_received = self.authorship.speakers.is_received and not self.is_own(item)
+        return self._upload.has_llm and is_single and is_received
+
     def build_source(self, item: Item) -> SourceText | None:
         """Return the text to extract from, or None if the item is not the person's own writing."""
         if not self.is_own(item) or item.kind == "repost":
@@ -132,6 +141,7 @@ class DocumentItems:
             deferred=deferred,
             is_claimed=bool(upload.claimed),
             is_bulk=is_bulk,
+            is_saved_mail=self.is_saved_mail(item),
         )
         key = f"item:{shorten_key(revision.item)}:{revision.digest}"
         events: list[NewEvent] = [build_event(upload.person, key, self._get_time(item), event)]

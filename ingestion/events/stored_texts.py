@@ -14,11 +14,13 @@ from ingestion.events.secrecy import is_confided
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
+from ingestion.extraction.prompts import SAVED_MAIL_SOURCE
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement
 from parley.profile.extraction import ExtractedStatement, SourceText
+from parley.profile.facts import Knowledge
 from parley.records import Span
 
 
@@ -59,8 +61,10 @@ class StoredText:
     def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
         """Return the statements `found` in this text, with the person's corrections and their place in the file.
 
-        Of a calendar note, only those that hold beyond its event are kept.
+        Of a calendar note, only those that hold beyond its event are kept. Of a saved mail, only facts are.
         """
+        if isinstance(self.stored.event, ItemImported) and self.stored.event.is_saved_mail:
+            found = list(_select_reported_facts(found))
         if self.is_calendar_note:
             found = [extracted for extracted in found if outlasts_event(extracted.statement)]
         return [self._locate(extracted) for extracted in claims.settle(self.source, found)]
@@ -213,8 +217,19 @@ def _rebuild_items(
             yield StoredText(add_context(source, links, messages), item.start, stored)
 
 
+def _select_reported_facts(found: Sequence[ExtractedStatement]) -> Iterator[ExtractedStatement]:
+    """Yield the facts in another person's text, as mere words: a typed price or closure could rule an option out."""
+    for extracted in found:
+        fact = extracted.statement.value
+        if isinstance(fact, Knowledge) and fact.text.strip():
+            reported = extracted.statement.replace(value=Knowledge(subject=fact.subject, text=fact.text))
+            yield extracted.replace(statement=reported)
+
+
 def _describe_kind(item: ItemImported) -> str:
     """Tell the extractor what kind of text an item is and who could read it, such as "a one-to-one chat"."""
+    if item.is_saved_mail:
+        return SAVED_MAIL_SOURCE.format(sender=item.author)
     if not item.own:
         return "a part of a transcript that names no speaker, and may be anybody's"
     if item.source == "mail":

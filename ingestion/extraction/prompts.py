@@ -67,7 +67,8 @@ PROJECTS_NOTE = (
 CONTEXT_NOTE = (
     "A question is what the next text replies to, and context surrounds it. "
     "Never quote them, and take from them only what the text points at, "
-    "such as the subject of the author's own mail, or answers that they have typed into the question."
+    "such as the subject of the author's own mail, news that they respond to, "
+    "or answers that they have typed into the question."
 )
 """Opens a request in which a text comes with its context or the question that it answers."""
 
@@ -85,6 +86,12 @@ CLAIMED_TEXT_CONTEXT = "The author has confirmed that they wrote the next text, 
 
 SPEAKS_AS_CONTEXT = "The author has confirmed that in the next text they are {names}."
 """Precedes a text in which the person has chosen their names."""
+
+SAVED_MAIL_SOURCE = (
+    "an e-mail that {sender} wrote to the author, of which only the news that could change a group's choice counts: "
+    "each as `knowledge` with a `detail`, worded as what the author was told and by whom"
+)
+"""Describes a mail that the person has received and saved. Code keeps no other kind of statement from it."""
 
 TO_ASSISTANT_CONTEXT = "A prompt for an AI assistant."
 """Precedes a text that the person wrote to an AI assistant."""

@@ -197,7 +197,7 @@ class FileWriter:
         return self._file.items.build_version(item, statements, deferred=plan.is_deferred, is_bulk=plan.is_bulk)
 
     def _measure_own_items(self, items: Sequence[Item]) -> dict[str, int]:
-        """Return how many characters an LLM would read for each item that the uploader wrote, by item ID.
+        """Return how many characters an LLM would read for each item that the uploader wrote or saved, by item ID.
 
         Offline, that includes the words between a transcript's turns, which an LLM may later find to be theirs.
         """
@@ -206,6 +206,8 @@ class FileWriter:
         for item in items:
             if text := self._plan.item_texts.get(item):
                 sizes[build_item_id(item)] = measure_source(trim_context(text))
+            elif self._file.items.is_saved_mail(item):
+                sizes[build_item_id(item)] = measure_text(item.text)
             elif is_split_offline and self._plan.item_texts and not item.author:
                 sizes[build_item_id(item)] = len(item.text)
         return sizes

@@ -155,6 +155,7 @@ class ItemImported(_TextImported):
         private: It is never shared.
         confidential: A request for secrecy in its conversation covers it.
         is_bulk: It is one of very many, which are left to the queue even without an LLM.
+        is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for the facts that they learned.
     """
 
     kind: Literal["item_imported"] = "item_imported"
@@ -169,6 +170,7 @@ class ItemImported(_TextImported):
     private: bool = False
     confidential: bool = False
     is_bulk: bool = False
+    is_saved_mail: bool = False
 
     @property
     def is_own_writing(self) -> bool:
