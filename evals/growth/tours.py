@@ -114,7 +114,7 @@ def debate(team: Team) -> None:
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
     team.call("cast_vote", id=known, option="Pizza marinara")
-    team.visit("agree", id=known, option=team.call("get_room", id=known, wait_s=30)["result"]["winner"]["id"])
+    team.visit("agree", id=known, option=team.call("get_room", id=known, wait_s=30)["result"]["id"])
 
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)

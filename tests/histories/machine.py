@@ -193,7 +193,7 @@ class RoomMachine(RuleBasedStateMachine):
         had_comments = bool(self.referee.unheard)
         can_agree = history.status == "open" and lead is not None and before.outcome != "tied"
         for uid in self.group.seated[people]:
-            assert self._submit(Agreed(person=uid, option=before.winner.id)) == can_agree
+            assert self._submit(Agreed(person=uid, option=before.winner.result_id)) == can_agree
             if can_agree:
                 self.group.people[uid].agreed.add(lead)
                 self.referee.seen.add("agreed")

@@ -203,7 +203,8 @@ async def test_temporary_failures_are_retryable(answer: Answer, wait: float | No
 
 
 async def test_invalid_config_is_rejected_without_requests() -> None:
-    with google_api({}) as server, pytest.raises(RejectedInputError, match="refresh_token") as wrong:
+    with google_api({}) as server, pytest.raises(RejectedInputError, match="Check the refresh token") as wrong:
         make_connector(server).validate({"calendar": "a/b", "refresh": "1//secret"})
     assert (wrong.value.code, server.requests) == ("bad_connection", [])
+    assert "refresh_token" in wrong.value.what_to_do
     assert "1//secret" not in str(wrong.value)
