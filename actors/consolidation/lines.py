@@ -61,7 +61,7 @@ def list_lines(fold: ProfileFold) -> list[EntryLine]:
 
 
 def _write_note(statement: Statement) -> str:
-    """Return what the mediator is told of a need that only an LLM has kept back, which shows what is secret about it."""
+    """Return what the mediator is told of a need that only an LLM has kept back, which shows what is secret."""
     is_kept_back = statement.private and statement.audience == "mediator" and statement.origin == "llm"
     is_own_choice = statement.confidential or statement.correction is not None
     return f"[Note: {statement.wording}]" if is_kept_back and statement.wording and not is_own_choice else ""

@@ -155,7 +155,7 @@ class ItemImported(_TextImported):
         private: It is never shared.
         confidential: A request for secrecy in its conversation covers it.
         is_bulk: It is one of very many, which are left to the queue even without an LLM.
-        is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for the facts that they learned.
+        is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for its facts.
     """
 
     kind: Literal["item_imported"] = "item_imported"
