@@ -1222,6 +1222,33 @@ class Manner(Model):
     greeting: float = 0.0
 
 
+class MarkdownOut(Model):
+    """The tokens of each text, in the order of the request."""
+
+    tokens: list[list[MarkdownToken]]
+
+
+class MarkdownText(Model):
+    """A text to parse."""
+
+    text: str
+    is_inline: bool = False
+    """Read only emphasis, code and links, as within a heading."""
+
+
+class MarkdownToken(Model):
+    """The start of an element, its end, or a piece of its content."""
+
+    type: str
+    """As markdown-it names it, such as `text` or `link_open`."""
+    tag: str
+    nesting: int
+    """1 starts an element, -1 ends it, and 0 is content."""
+    content: str
+    """Plain text, never HTML."""
+    attributes: dict[str, str]
+
+
 class MemberBrief(Model):
     """What one member discloses. Empty lists do not mean that they have no limits."""
 

@@ -1,12 +1,9 @@
 """The web page, and Swagger UI at /docs."""
 
-import asyncio
-
 from fastapi import APIRouter, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 from fastapi.staticfiles import StaticFiles
 
-from parley.system.npm import MARKDOWN_IT
 from serving.api.notifications import UnsubscribeToken
 
 router = APIRouter(include_in_schema=False)
@@ -46,15 +43,6 @@ _FILES = StaticFiles(packages=[("serving", "web")])
 async def get_index(request: Request) -> Response:
     """Serve the web page."""
     return await get_static_file("index.html", request)
-
-
-@router.get("/page/lib/markdown-it.js")
-async def get_markdown_parser(request: Request) -> Response:
-    """Serve markdown-it from its downloaded package, so that the page contacts no other server."""
-    module = await asyncio.to_thread(MARKDOWN_IT.fetch)
-    response = await StaticFiles(directory=module.parent).get_response(module.name, request.scope)
-    response.headers["Cache-Control"] = "no-cache"
-    return response
 
 
 @router.get("/page/{name:path}")

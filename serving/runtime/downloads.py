@@ -5,7 +5,6 @@ from parley.errors import DownloadError
 from parley.extras import require_extra
 from parley.settings import Settings
 from parley.system.models import ENGLISH_ENCODER, GPT2_VOCABULARY, fetch_spacy_model, find_encoder
-from parley.system.npm import MARKDOWN_IT
 from parley.system.processes import ServerFailed
 
 
@@ -36,7 +35,6 @@ def download_dependencies(settings: Settings) -> None:
             for file in encoder.files:
                 encoder.fetch(file)
         fetch_spacy_model()
-        MARKDOWN_IT.fetch()
     except DownloadError as cause:
         raise ServerFailed(str(cause)) from cause
 

@@ -1,51 +1,65 @@
-// Markdown for answers, messages and records. markdown-it parses it, and its tokens become elements:
+// Markdown for answers, messages and records. The server parses it, and its tokens become elements:
 // no HTML is ever parsed, and nothing is loaded.
 
-/** @import { BlockRule, Token } from "./markdown-it.js" */
+import { fill, findAll, h } from "./dom.js";
+import { getCachedTokens, loadTokens } from "./markdown-tokens.js";
 
-import { h } from "./dom.js";
-import MarkdownIt from "./markdown-it.js";
+const MAX_HIDDEN_MS = 2000;
 
-/**
- * End a list at a line that is not indented, as the writer of a message expects. CommonMark continues the last item.
- * @type {BlockRule}
- */
-const endsList = (state, line, _end, isLookingAhead) => isLookingAhead && state.sCount[line] < state.blkIndent;
-
-const parser = new MarkdownIt({ html: false, linkify: true });
-parser.disable(["code", "entity", "lheading", "reference"]); // They would change or hide what was meant as plain text.
-parser.block.ruler.before("paragraph", "ends_list", endsList, { alt: ["paragraph"] });
-/** @param {string} url */
-parser.validateLink = (url) => /^(https?:\/\/|mailto:)/i.test(url);
+/** @type {WeakMap<HTMLElement, Promise<void>>} */
+const whenVisible = new WeakMap();
 
 /** @param {string} text */
-export const renderMarkdown = (text) => appendTokens(h(".markdown", { dir: "auto" }), parser.parse(text, {}));
+export const renderMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text, is_inline: false });
 
 /**
  * Render only emphasis, code and links, for a text that is a heading or a list item already.
  * @param {string} text
  */
-export const renderInlineMarkdown = (text) => appendTokens(h("span.markdown"), parser.parseInline(text, {}));
+export const renderInlineMarkdown = (text) => format(h("span.markdown"), { text, is_inline: true });
 
-/** @param {HTMLElement} root @param {Token[]} tokens */
+/**
+ * Wait until the Markdown within an element can be read, for a caller that swaps it in or scrolls by its height.
+ * @param {HTMLElement} parent
+ */
+export const waitForMarkdown = (parent) =>
+  Promise.all(findAll(parent, ".markdown").map((root) => whenVisible.get(root)));
+
+/**
+ * Fill `root` at once if the tokens are cached, or else when they arrive.
+ * Until then the plain text holds their place. It becomes visible only if they fail or are late.
+ * @param {HTMLElement} root @param {Api.MarkdownText} source
+ */
+function format(root, source) {
+  const cached = getCachedTokens(source);
+  if (cached) return appendTokens(root, cached);
+
+  const formatted = loadTokens(source).then((tokens) => tokens && appendTokens(fill(root), tokens));
+  const late = new Promise((resolve) => setTimeout(resolve, MAX_HIDDEN_MS));
+  const reveal = () => root.classList.remove("pending");
+  root.classList.add("pending");
+  whenVisible.set(root, Promise.race([formatted, late]).then(reveal));
+  return fill(root, source.text);
+}
+
+/** @param {HTMLElement} root @param {Api.MarkdownToken[]} tokens */
 function appendTokens(root, tokens) {
   let parent = root;
   for (const token of tokens) {
-    if (token.type === "inline") appendTokens(parent, token.children);
-    else if (token.nesting > 0) parent = parent.appendChild(createContainer(token));
+    if (token.nesting > 0) parent = parent.appendChild(createContainer(token));
     else if (token.nesting < 0) parent = parent.parentElement;
     else parent.append(renderLeaf(token));
   }
   return root;
 }
 
-/** @param {Token} token */
+/** @param {Api.MarkdownToken} token */
 function createContainer(token) {
   switch (token.type) {
     case "link_open":
-      return renderLink(token.attrGet("href"));
+      return renderLink(token.attributes.href);
     case "ordered_list_open":
-      return h("ol", { start: token.attrGet("start") });
+      return h("ol", { start: token.attributes.start });
     case "heading_open":
       return h("p.heading"); // A message adds nothing to the page's outline.
     default:
@@ -53,7 +67,7 @@ function createContainer(token) {
   }
 }
 
-/** @param {Token} token */
+/** @param {Api.MarkdownToken} token */
 function renderLeaf(token) {
   switch (token.type) {
     case "softbreak":
@@ -66,7 +80,7 @@ function renderLeaf(token) {
     case "fence":
       return h("pre", h("code", token.content));
     case "image":
-      return renderLink(token.attrGet("src"), token.content || "Picture");
+      return renderLink(token.attributes.src, token.content || "Picture");
     default:
       return token.content;
   }

@@ -2,7 +2,7 @@
 
 import { del, get, path, post, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
-import { renderMarkdown } from "../lib/markdown.js";
+import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
 import { actions, button, field, form, input, openDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { askQuestion } from "../question/ask.js";
 
@@ -62,6 +62,7 @@ function openChat(me, project, { uid, name, question }) {
     const { answer } = await post("/twin/{uid}/chat", { uid, stream: false, body });
     log.append(h("p", { dir: "auto" }, h("b", body.message)), renderMarkdown(answer));
     box.value = "";
+    await waitForMarkdown(log);
     box.scrollIntoView({ block: "nearest" });
   };
   const thinking = h("small.thinking", "The twin is thinking…");

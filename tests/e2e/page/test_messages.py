@@ -25,6 +25,11 @@ def test_markdown_is_rendered_without_html_pictures_or_scripts(
     expect(message.locator("img")).to_have_count(0)
     expect(message).to_contain_text("<img src=x>")
 
+    tab.page.route("**/markdown", lambda route: route.fulfill(body="cut off"))
+    tab.page.reload()
+    expect(message).to_have_css("opacity", "1")
+    expect(message).to_contain_text("Bring **gloves**")
+
 
 def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     kai, lu = client.create_group("page-garden", {"kai": {}, "lu": {}})

@@ -6,14 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
-import httpx
 import pytest
 
 from parley.errors import DownloadError, RetrievalError
 from parley.settings import load_settings
 from parley.system import downloads
 from parley.system.models import ENGLISH_ENCODER, open_onnx_session
-from parley.system.npm import MARKDOWN_IT
 from serving.runtime.downloads import download_dependencies
 
 
@@ -28,17 +26,6 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_cached_dependencies_need_no_network(capsys: pytest.CaptureFixture[str]) -> None:
     download_dependencies(load_settings())  # unit tests cannot connect
     assert "Downloading" not in capsys.readouterr().err
-
-
-@pytest.mark.usefixtures("root")
-@pytest.mark.parametrize(("status", "problem"), [(200, "does not match its checksum"), (404, "Cannot download")])
-def test_an_altered_or_missing_npm_package_is_refused(
-    status: int, problem: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    response = httpx.Response(status, content=b"altered", request=httpx.Request("GET", "https://registry.example"))
-    monkeypatch.setattr(httpx, "get", lambda *_, **__: response)
-    with pytest.raises(DownloadError, match=problem):
-        MARKDOWN_IT.fetch()
 
 
 def test_offline_error_explains_the_models_folder(monkeypatch: pytest.MonkeyPatch) -> None:
