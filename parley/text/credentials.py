@@ -11,6 +11,8 @@ so it must spare all other words, and its patterns are narrower.
 import re
 from collections.abc import Iterable, Iterator
 
+from parley.text.locale import join_locales
+
 SECRET_MARK = "[secret]"
 
 _NUMBER = r"[a-z]{0,6}[-.]?\d(?:(?:[ ./-]|[ ./-]?[a-z]{1,3}[ ./-]?)?\d){2,30}"
@@ -141,8 +143,8 @@ _PASSWORD_LIST = re.compile(
 )
 """A title such as "Passwords", and the paragraph below it."""
 _LISTED_SECRET = re.compile(_MIXED_TOKEN, re.IGNORECASE)
-_MONTH = "January|February|March|April|May|June|July|August|September|October|November|December"
-_DATE = re.compile(rf"(?<![\w-])(?:\d{{4}}-\d\d-\d\d|(?:{_MONTH}) 20\d\d)(?![\d-])")
+_MONTH = join_locales(lambda locale: (names.split()[0].capitalize() for names in locale.months))
+_DATE = re.compile(rf"(?<![\w-])(?:\d{{4}}-\d\d-\d\d|{_MONTH} 20\d\d)(?![\d-])")
 
 
 def mask_secrets(text: str, before: str = "", after: str = "") -> str:
