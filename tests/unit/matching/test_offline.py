@@ -116,6 +116,7 @@ LIKES = "mango lassi, coffee cake, fries, garlic, coq au vin, salmon, Thai food,
         ("side dishes", "Which side dishes?", {"Fries"}),
         ("choice", "What shall we have for dessert?", {"Coffee cake"}),
         ("drinks", "What shall we drink at dinner?", {"Mango lassi"}),
+        ("menu", "What shall we cook?", {"Coffee cake", "Fries", "Coq au vin", "Thai food"}),  # at most four
         ("restaurant", "Which restaurant?", {"Thai food"}),
         ("destination", "Where do we go on holiday?", {"Lisbon"}),
         ("sport", "Which sport?", {"Tennis"}),
