@@ -31,7 +31,7 @@ export async function projectView(context) {
   const [messages, notes, guide] = await Promise.all([
     createMessages(context, first.project.members, ownsProject(me, first.project)),
     renderContext(id),
-    isSample(id) && renderSampleGuide(me, first.project),
+    isSample(id) && renderSampleGuide(me, first.project, () => stopPolling()),
   ]);
   const heading = h("header.project-heading");
   const waiting = h("div");
@@ -70,7 +70,13 @@ export async function projectView(context) {
   const tabs = createTabs("Project", path`#/projects/${id}`, contents, reload, signal);
 
   await show(first);
-  poll(reload, () => POLL_SECONDS, signal);
+  const watching = new AbortController();
+  const polling = poll(reload, () => POLL_SECONDS, AbortSignal.any([signal, watching.signal]));
+  /** @returns {Promise<void>} */
+  const stopPolling = async () => {
+    watching.abort();
+    await Promise.allSettled([polling]);
+  };
   return h(".project.stack", heading, waiting, guide, asking.element, renderChoiceOffer(me, id), tabs.element);
 }
 

@@ -24,12 +24,19 @@ export const renderSampleOffer = (me) =>
     actions(button("Try a sample project", () => openSample(me.uid))),
   );
 
-/** @param {Session} me @param {Api.ProjectDetails} project */
-export async function renderSampleGuide(me, { id, members }) {
+/**
+ * @param {Session} me @param {Api.ProjectDetails} project
+ * @param {() => Promise<void>} stopPolling Otherwise the view would report that the project is gone.
+ */
+export async function renderSampleGuide(me, { id, members }, stopPolling) {
   if (isSample(me.uid)) return null; // The local owner is looking through an invented person’s eyes.
   const { twins, question } = await get("/people/{uid}/sample", { uid: me.uid });
   const remove = async () => {
-    await del("/people/{uid}/sample", { uid: me.uid });
+    await stopPolling();
+    await del("/people/{uid}/sample", { uid: me.uid }).catch((error) => {
+      navigate(); // Show what is left, and poll again.
+      throw error;
+    });
     toast("The sample is removed. Your own twin stays.");
     navigate("#/projects");
   };
