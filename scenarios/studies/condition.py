@@ -107,7 +107,7 @@ class StudyCondition(Value):
             known.discard("issues")
         if unknown := fields.keys() - known:
             choices = ", ".join(sorted(known | StudyCondition.model_fields.keys() - {"metrics"}))
-            raise ValueError(f"{min(unknown)} is not a room setting; use {choices}")
+            raise ValueError(f"`{min(unknown)}` is not a room setting; use {choices}")
         if has_profiles and "question" not in fields:
             raise ValueError("people from files or profiles need a question: baseline: {question: ...}")
         RoomRequest.model_validate({"project": "", "question": "", "participants": (), **fields, "rule": None})

@@ -128,7 +128,7 @@ class Study(Value):
             if any(values.count(value) > 1 for value in values):
                 raise ValueError(f"the sweep repeats a value of {name}")
             if any(name in fields for fields in self.what_if.values()):
-                raise ValueError(f"{name} is in both `sweep` and `what_if`: remove one")
+                raise ValueError(f"`{name}` is in both `sweep` and `what_if`: remove one")
             if "." in name and not any(_has_parameter(fields, name) for fields in self.variants.values()):
                 raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
 

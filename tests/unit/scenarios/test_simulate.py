@@ -104,7 +104,7 @@ def test_polis_statements_and_people_keep_the_ids_of_their_export(tmp_path: Path
 
 
 @pytest.mark.parametrize(
-    ("what_if", "message"), [({"rool": "star"}, "rool is not a room setting"), ({"quorum": 9}, "quorum of 9")]
+    ("what_if", "message"), [({"rool": "star"}, "`rool` is not a room setting"), ({"quorum": 9}, "quorum of 9")]
 )
 def test_invalid_study_is_explained(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, message: str
