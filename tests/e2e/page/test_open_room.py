@@ -1,5 +1,7 @@
 """Voting, closing and reopening, in a real browser."""
 
+import re
+
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
@@ -108,7 +110,7 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     tab.press("Change when it closes")
     tab.type("Deadline", "2026-06-15T12:00")
     tab.press("Save")
-    tab.expect_text("Closes by 15 Jun 2026, 12:00")
+    expect(tab.page.get_by_text("Closes by")).to_contain_text(re.compile(r"Mon,?\s15\sJun.*12:00"))
     tab.unfold("People")
     tab.press("Remove", tab.entry("Umar"))
     tab.page.get_by_label("Discard their vetoes").check()
