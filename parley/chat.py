@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Literal
 
-from pydantic import Field
+from pydantic import Field, JsonValue
 
 from parley.cost import Cost
 from parley.profile.values import ProfileValue
@@ -67,6 +67,13 @@ class RecordedEntry(Value):
     hard: bool = Field(description="It can rule an option out.")
     private: bool
     ended: bool = Field(description="The message replaced this entry, or says that it no longer holds.")
+
+
+class ButtonCall(Value):
+    """The tool behind a button that the person pressed. The tool validates its `arguments`."""
+
+    name: str
+    arguments: dict[str, JsonValue]
 
 
 class ChatToken(Value):

@@ -7,8 +7,9 @@ from pydantic import AwareDatetime
 from ingestion.events.chunking import find_provenance
 from ingestion.events.upload import build_event
 from ingestion.extraction.privacy import is_amendment, is_private, opens_with_secrecy_request
+from parley.chat import ButtonCall
 from parley.commands import find_named_secret
-from parley.events.chat import ButtonCall, MessageSent
+from parley.events.chat import MessageSent
 from parley.identity import make_chat_key
 from parley.journal import NewEvent
 from parley.profile.extraction import Author, SourceText

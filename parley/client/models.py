@@ -251,13 +251,6 @@ class BriefSide(Model):
     quotes: list[PublicQuote]
 
 
-class ButtonCall(Model):
-    """The tool behind a button that the person pressed. The tool validates its `arguments`."""
-
-    name: str
-    arguments: dict[str, Any]
-
-
 class CalendarFeed(Model):
     """A calendar subscription."""
 
@@ -2638,7 +2631,7 @@ class TurnOut(Model):
     role: Literal["person", "twin"]
     content: str
     at: datetime
-    tool: ButtonCall | None = None
+    tool: parley.chat.ButtonCall | None = None
     """What the message called. A retry must repeat it."""
     kind: Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"] | None = None
     receipts: list[parley.chat.Receipt] = Field(default_factory=list)

@@ -2,13 +2,12 @@
 
 from typing import Literal, Self
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 
-from parley.chat import Answer
+from parley.chat import Answer, ButtonCall
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
 from parley.profile.decisions import AnswerRating
-from parley.records import Value
 
 WITHDRAWN_ANSWER = "(This answer may have repeated words that were withdrawn. Ask again for a new one.)"
 
@@ -19,13 +18,6 @@ class _Turn(ProjectScoped):
     session_id: str
     message_id: str
     turn: int = Field(ge=0, lt=2**30)
-
-
-class ButtonCall(Value):
-    """The tool behind a button that the person pressed. The tool validates its `arguments`."""
-
-    name: str
-    arguments: dict[str, JsonValue]
 
 
 class MessageSent(_Turn):

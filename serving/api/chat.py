@@ -17,11 +17,21 @@ from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
-from parley.chat import Answer, AnswerKind, ChatToken, GroupQuestion, OptionCard, PageLink, Receipt, RecordedEntry
+from parley.chat import (
+    Answer,
+    AnswerKind,
+    ButtonCall,
+    ChatToken,
+    GroupQuestion,
+    OptionCard,
+    PageLink,
+    Receipt,
+    RecordedEntry,
+)
 from parley.clock import next_timestamp
 from parley.cost import Cost
 from parley.errors import RequestError, ServerError
-from parley.events.chat import ButtonCall, ChatTurn, MessageSent
+from parley.events.chat import ChatTurn, MessageSent
 from parley.identity import (
     PersonId,
     ProjectId,
