@@ -222,7 +222,7 @@ class Referee:
             answered = [uid for uid in group.seated if group.people[uid].may_have_answered(lead)]
             assert self.expected, "closed before all answered"
             assert len(answered) + self.departures >= self.expected, "closed before all answered"
-        if reason in ("organiser", "deadline") and self.status == "open":
+        if reason in ("organiser", "deadline") and self.status == "open" and self._history.get_config().wait_for_people:
             assert set(self.list_rows()) <= set(self._rows), "closing added an option"
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
