@@ -140,7 +140,10 @@ class ChatWorkspace:
         results += [ToolResult(f"\n{advice.summary}", (*advice.evidence, stored)) for advice in ranking.recommendations]
         if possible:
             question = "\n".join(["\nWhich do you take?", *picks.lines])
-            results.append(ToolResult(question, pick_list=picks, group_question=ranking.group_question))
+            offered = ranking.group_question
+            if offered and offered.options and tool.group_question:
+                offered = offered.replace(question=tool.group_question)
+            results.append(ToolResult(question, pick_list=picks, group_question=offered))
         return results
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:

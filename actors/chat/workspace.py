@@ -90,6 +90,7 @@ class Recommend(Tool):
         default=(), max_length=32, description="Bare labels, fit for a group. None for suggestions."
     )
     project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
+    group_question: str = Field(default="", max_length=300, description="For a group: short, no reason or limit.")
     searches: tuple[str, ...] = Field(
         default=(), max_length=32, description="A few short English phrases for tastes and limits that could matter."
     )
