@@ -15,7 +15,7 @@ TITLES: dict[SectionName, str] = {
     "next_steps": "Suggested next steps",
     "notes": "Notes",
 }
-OPEN_TITLES = TITLES | {"decision": "Not decided yet", "alternatives": "Other options"}
+OPEN_TITLES = TITLES | {"decision": "Proposal", "alternatives": "Other options"}
 
 ASKED = "Asked on $day. Participants: $names."
 CLOSED = "Closed on $day. Participants: $names."

@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from negotiation.comments import find_next_pass
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
-from negotiation.outcomes.personal import describe_for_person
+from negotiation.outcomes.personal import describe_for_person, quote_own_part
 from negotiation.outcomes.responses import choose_first_step, find_leader, find_response, is_asked_again
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
@@ -269,7 +269,8 @@ class RoomView:
         if self._shown.publish_option(winner) is None:
             return []
         asked = self._history.get_config(self._shown.round).proposal
-        return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
+        typed = describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
+        return [*quote_own_part(asked, record, person), *typed]
 
     def build_state(self, timezone: str | None = None) -> RoomState:
         """Return the room in its API form, with its last result, as far as the reader may see it.

@@ -76,7 +76,7 @@ class RoomConflict:
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
         if self.query.against == "decision":
-            standing = self.sequel or "The decision stands, and nobody else has been told."
+            standing = self.sequel or "The decision stands, and only you get this notice."
             return f"On “{self.title}” the group chose {problem} {standing}"
         advice = "Please confirm or change your vote." if self.is_hard else "Your vote stands unless you change it."
         return f"On “{self.title}” you voted for {problem} {advice}"

@@ -14,6 +14,7 @@ from parley.options import Candidate, Option
 from parley.profile.calendars import Slot, build_slot
 from parley.profile.description import describe_interval, format_period
 from parley.records import Value
+from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.summary import Closing
@@ -65,6 +66,15 @@ def describe_for_person(
     lines += [_describe_time(candidate, winner, room_zone, zone, headline) for candidate in attended]
     lines += _describe_prices(attended)
     return list(dict.fromkeys(filter(None, lines)))
+
+
+def quote_own_part(asked: RoomQuestion, record: DecisionRecord, person: str) -> list[str]:
+    """Return the lines of the mediator's decision that name a person. Where no tasks are listed, they give the work."""
+    if asked.tasks or record.written_by != "mediator":
+        return []
+    given_name = set(_WORD.findall(asked.get_name(person))[:1])
+    decided = [line for section in record.sections if section.name == "decision" for line in section.lines]
+    return [line for line in decided if given_name.intersection(_WORD.findall(line))]
 
 
 def describe_work(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> list[str]:

@@ -26,7 +26,7 @@ log = logging.getLogger(__name__)
 
 REOPEN = "reopen the decision"
 ASK_TO_REOPEN = "ask the organiser to reopen"
-_PROVISIONAL = "That is provisional, and may be counted again. Nobody else has been told."
+_PROVISIONAL = "That is provisional, and may be counted again. Only you get this notice."
 _AWAITED_ROOMS = 50
 _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
 

@@ -112,12 +112,13 @@ def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | No
 
     record = view.build_record()
     sentences = [record.headline, *view.describe_for_reader(record, timezone)]
+    details = tuple(line for line in record.list_details() if line not in sentences)
     return NotificationContent(
         heading="Changed since you answered" if view.own.is_asked_again else "Proposed",
         title=record.title,
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",
-        proposal=NotifiedProposal(option=leader.result_id, details=record.list_details()),
+        proposal=NotifiedProposal(option=leader.result_id, details=details),
     )
 
 

@@ -15,7 +15,7 @@ from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Agreed, IssuesReviewed, ProfileChanged, Vote
 from serving.erasure.redaction import HiddenWords
-from tests.fakes.room_people import ScriptedTwin, issue, make_config, veto
+from tests.fakes.room_people import ScriptedTwin, issue, make_config, veto, view_openly
 from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 HEADLINE = "Off to the water!"
@@ -246,3 +246,9 @@ async def test_it_answers_for_a_requirement_that_code_cannot_check(answer: dict,
     assert room.read[0]["unchecked_requirements"] == ["Our budget is €30"]
     assert result.provisional == is_provisional
     assert "Not taken into account" not in await room.record()
+
+
+async def test_a_member_is_shown_the_lines_of_a_proposal_that_name_them() -> None:
+    room = Outing(PROPOSAL | {"decision": ["We take bananas to the lido.", "Ana drives.", "Ben pays."]})
+    await room.run()
+    assert view_openly(await room.events(), "ana").build_state().you.for_you == ["Ana drives."]
