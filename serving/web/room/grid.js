@@ -9,11 +9,17 @@ const OWN_ROW = "me"; // stands for a task, or for the "yes" of a yes/no issue
 
 /** @param {Room} state */
 export function renderGrid(state) {
-  const { voters, rows } = state.grid;
+  const voters = state.grid.voters.filter((uid) => state.grid.rows.some(({ votes }) => votes[uid]));
+  if (!voters.length) return null;
+
+  // The mediator's proposal is answered, and wins, as a whole. Its row then stands for its parts.
+  const winner = state.result?.winner;
+  const proposal = winner?.wording && state.grid.rows.find(({ issue, option }) => !issue && option === winner.id);
+  const rows = state.grid.rows.filter(({ votes }) => !proposal || Object.keys(votes).length > 0);
   const heads = ["Option", ...voters.map(state.name)].map((title) => h("th", { scope: "col" }, title));
   /** @param {Api.GridRow} row */
   const renderRow = (row) => {
-    const outcome = describeOutcome(row, state);
+    const outcome = proposal && row !== proposal ? "" : describeOutcome(row, state);
     const totals = h("small", outcome && [tag(outcome, "chosen"), " "], describeCounts(row));
     return h(
       "tr",
