@@ -48,6 +48,13 @@ export function isDebating(state, wasDebating = false) {
   return wasDebating || !rounds.length || ["positions", "debate", "mediation"].includes(phase);
 }
 
+/**
+ * Whether a pass with an LLM is scheduled or running.
+ * @param {Room} state
+ */
+export const isPassPending = (state) =>
+  Boolean(state.config.model && state.next_pass_at) || isDebating(state, state.phase === "check");
+
 /** @param {string} room @param {Api.PublicMessage} message */
 function renderHiding(room, { id, kind, voice }) {
   const silence = voice === "twin" ? ` That twin posts no other ${kind} here.` : "";
@@ -58,13 +65,16 @@ function renderHiding(room, { id, kind, voice }) {
   );
 }
 
-/** @param {Room} state */
-const isSilent = ({ status, debate }) => status === "open" && debate?.mode === "only_vote";
+/**
+ * A twin's mode is known only once it has opened the debate.
+ * @param {Room} state
+ */
+const isSilent = (state) => state.status === "open" && !isDebating(state) && state.debate?.mode === "only_vote";
 
 /** @param {Room} state */
 function renderNote(state) {
   return [
-    state.next_pass_at && "The twins will debate the new comments in a moment. What they propose may change. ",
+    state.next_pass_at && "The twins will debate the new comments in a moment. ",
     isSilent(state) && h("a", { href: path`#/room-sharing/${state.room_id}` }, "Let your twin speak for you"),
   ];
 }

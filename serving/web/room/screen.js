@@ -8,7 +8,7 @@ import { actions, toast } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
-import { createDebate, isDebating } from "./debate.js";
+import { createDebate, isDebating, isPassPending } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
@@ -24,6 +24,8 @@ import { createReleaseOffers } from "./release-offers.js";
 import { findLeader, isProposed, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
+
+const MAY_CHANGE = "The twins are taking another look, so this may change.";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -51,6 +53,7 @@ export function createScreen(first, remove) {
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, [
     shared.headline,
+    shared.caution,
     shared.response,
     shared.outcome,
     why.element,
@@ -144,6 +147,7 @@ function createSharedParts(remove, onObject) {
     draft: h("div"),
     precedents: h(".stack"),
     headline: h(".stack.headlines", { "aria-live": "polite" }),
+    caution: h(".stack"),
     response: h(".stack"),
     outcome: h(".stack"),
     grid: h("div"),
@@ -159,10 +163,12 @@ function createSharedParts(remove, onObject) {
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
     redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
+    const mayChange = Boolean(findLeader(state)) && isPassPending(state);
+    redraw(parts.caution, mayChange, () => mayChange && h("p.asked-again", MAY_CHANGE));
     const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
     redraw(parts.response, answer, () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
-    redraw(parts.grid, [grid, status, result], () => grid?.voters.length > 0 && renderGrid(state));
+    redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
