@@ -177,11 +177,14 @@ class DecisionRecord(Public):
     def list_details(self) -> tuple[str, ...]:
         """Return the lines that somebody must know in order to agree, beyond the headline."""
         lines = []
-        for section in self.sections:
-            if section.name in ("decision", "open_points"):
-                lines += [line for line in section.lines if line.casefold() not in self.headline.casefold()]
         if self.written_by == "mediator":  # Then this line has any red line that is crossed.
             lines.append(self.count)
+        for section in self.sections:
+            unsaid = [line for line in section.lines if line.casefold() not in self.headline.casefold()]
+            if section.name == "decision":
+                lines += unsaid
+            elif section.name == "open_points" and unsaid:
+                lines.append(f"{section.title}: {' '.join(unsaid)}")
         return tuple(lines)
 
 

@@ -82,15 +82,18 @@ function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
     }
   };
   return h(
-    ".card.stack.question.notice",
+    ".card.stack.question.notice.proposal-card",
     { role: "group", "aria-label": `${heading}: ${title}` },
     h("h2", heading),
     h("a", { href: link }, title),
     h("p", { dir: "auto" }, h("b", headline)),
     renderForYou(own),
     proposal.details.map(renderLine),
-    actions(button("Agree", sendAgreement, { class: "primary" }), h("a.button", { href: link }, "Read more or object")),
-    h("small", AGREEMENT_IS_PUBLIC),
+    actions(
+      button("Agree", sendAgreement, { class: "primary" }),
+      h("a.button", { href: link }, "Read more or object"),
+      h("small", AGREEMENT_IS_PUBLIC),
+    ),
   );
 }
 

@@ -144,6 +144,13 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     }
 
 
+async def test_the_details_begin_with_the_count_and_set_the_open_points_apart() -> None:
+    text = EXPLANATION | {"open_points": ["It may rain.", "Who drives?"]}
+    record = await decide(Outing(text, rules={"options_closed": True}))
+    assert record.list_details()[0] == record.count
+    assert record.list_details()[-1] == "Open points: It may rain. Who drives?"
+
+
 async def test_the_record_says_whose_vote_moved_the_result_away_from_the_proposal() -> None:
     room = Outing(PROPOSAL, wait_for_people=True)
     await room.run()
