@@ -79,6 +79,13 @@ def test_offline_it_proposes_from_likes_and_free_days_or_says_what_it_lacks(clie
     assert "the menu" in unknown.summary
 
 
+def test_advice_on_given_options_goes_to_the_group_with_its_topic(client: ApiClient) -> None:
+    team = create_team(client)
+    arguments = {"question": VACATION, "options": ["Beaches", "Mountains"], "group_question": "Where shall we travel?"}
+    answer = client.ask(team.ana, VACATION, session_id="s", tool={"name": "recommend", "arguments": arguments})
+    assert answer["group_question"]["question"] == "Where shall we travel?"
+
+
 def test_a_choice_in_the_chat_changes_a_reworded_question(client: ApiClient) -> None:
     team = create_team(client)
     reworded = "Any ideas for our holiday?"
