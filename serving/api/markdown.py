@@ -11,7 +11,7 @@ from linkify_it.main import Match
 from markdown_it import MarkdownIt
 from markdown_it.rules_block import StateBlock
 from markdown_it.token import Token
-from pydantic import Field, model_validator
+from pydantic import ConfigDict, Field, model_validator
 
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Schema
@@ -38,6 +38,7 @@ class MarkdownText(Schema):
 class MarkdownIn(Schema):
     """A batch of texts to parse."""
 
+    model_config = ConfigDict(json_schema_extra={"examples": [{"texts": [{"text": "Bring **gloves**."}]}]})
     texts: list[MarkdownText] = Field(max_length=MAX_TEXTS, description=f"Up to {MAX_CHARACTERS} characters in all.")
 
     @model_validator(mode="after")
