@@ -69,7 +69,12 @@ class MarkdownOut(Schema):
 @operation(SIGNED_IN)
 async def parse_markdown(services: Services, access: Access, body: MarkdownIn) -> MarkdownOut:
     """Parse texts as the web page shows them: HTML stays text, and links are http, https or mailto."""
-    return await asyncio.get_running_loop().run_in_executor(_PARSER_THREAD, parse_batch, body)
+    return await _parse_in_thread(body)
+
+
+async def _parse_in_thread(batch: MarkdownIn) -> MarkdownOut:
+    """Parse on the parser's thread. The operation cannot name that, because Ray pickles it with its globals."""
+    return await asyncio.get_running_loop().run_in_executor(_PARSER_THREAD, parse_batch, batch)
 
 
 def parse_batch(batch: MarkdownIn) -> MarkdownOut:
