@@ -18,7 +18,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     room = client.open_room("chat-tools", QUESTION, [ines, jonas], expected=2)["room_id"]
     assert_problem(client.chat(ines, "What waits?", asker=jonas, tool={"name": "list_waiting"}), 403)
     client.wait_for_result(room)
-    wait_for(lambda: QUESTION in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
+    wait_for(lambda: "Dinner" in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
     explained = use(client, ines, "explain_decision")["answer"]
     assert 'satay": ruled out (Allergic to peanut' in explained
     assert "raw fish" not in explained
@@ -30,7 +30,9 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     assert "buttons" not in str(client.profile(ines))
 
     client.http.delete(f"/rooms/{room}").raise_for_status()
-    assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
+    stored = client.http.get(f"/twin/{jonas}/sessions/tools").text
+    assert "Dinner" not in stored
+    assert "satay" not in stored
 
 
 def test_an_explanation_is_kept_until_words_in_its_room_are_withdrawn(client: ApiClient) -> None:
