@@ -14,7 +14,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     client.ask("ugo", "I hate soup.")
     page = tab.page
     page.goto(server.url)
-    tab.type("What is your name?", "Rosa")
+    tab.type("What is your name?", "Rosalind")
     tab.press("Get started")
     tab.press("Fill in the form")
     page.get_by_label("Peanuts").check()
@@ -41,8 +41,10 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.press("Continue")
     tab.switch_to("Settings")
     tab.follow("What my twin may share here")
-    [allergy] = (entry.id for entry in client.api.get_profile("rosa").entries if "peanut" in entry.description.lower())
-    client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
+    [allergy] = (
+        entry.id for entry in client.api.get_profile("rosalind").entries if "peanut" in entry.description.lower()
+    )
+    client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
     expect(page.get_by_role("heading", name="Your twin in Secret supper")).to_be_visible()
     project = page.url.rpartition("/")[2]
     for uid in ("sam", "ugo"):
@@ -58,7 +60,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.check_layout("brief")
 
     issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
-    room = client.decide(project, "What shall we eat?", ["rosa", *others], issues=issues)["room_id"]
+    room = client.decide(project, "What shall we eat?", ["rosalind", *others], issues=issues)["room_id"]
     page.goto(f"{server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     tab.expect_text("A decision may not work for you")
@@ -76,7 +78,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.expect_text("Sam, Tess and Ugo")
     tab.expect_text("Who likes pizza?")
     tab.check_layout("privacy")
-    client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "use"}).raise_for_status()
+    client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "use"}).raise_for_status()
     page.goto(f"{server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     tab.press("Reopen the decision")
