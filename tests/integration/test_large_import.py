@@ -139,7 +139,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     [size] = (await owner.queue.measure("waiting")).values()
     monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", size.chars - 1)
     await owner.finish(model)
-    assert list_sent(model) == [[*FILLER, RECENT], [OLDEST]]
+    assert sorted(list_sent(model), key=len) == [[OLDEST], [*FILLER, RECENT]]  # Both are sent at once.
 
 
 async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(owner: Uploader) -> None:
