@@ -620,11 +620,14 @@ class _Writer:
     def _list_outvoted(self, named: set[str]) -> Iterator[str]:
         """Yield who is for and against each candidate that has not won, unless its label is `named` already."""
         chosen = self.winner.parts if self.winner else ()
+        has_clear_winner = bool(self.winner) and self._result.outcome != "tied"
         for issue in self._shown.list_issues():
             for candidate in issue.candidates if issue.judges_candidates else ():
                 is_new = (issue.name, candidate.id) not in chosen and candidate.label not in named
                 if is_new and (sides := self._collect_sides(issue, candidate)):
-                    yield self._describe_sides(issue, candidate, sides)
+                    sentence = self._describe_sides(issue, candidate, sides)
+                    needs_reason = has_clear_winner and "against" not in sides
+                    yield f"{sentence} It has less support." if needs_reason else sentence
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
         """Yield a row for the whole winner, and for each part unless it is the mediator's proposal.
