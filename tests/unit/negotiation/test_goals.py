@@ -1,7 +1,6 @@
 """Questions about what to drop, with real twins and rooms. Every LLM answer is scripted."""
 
 import json
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -60,6 +59,15 @@ async def vote(group: Group, room: str, *people: str, **scores: float) -> RoomSt
     return await group.read(room, "ben")
 
 
+WHY_IT_WON = {
+    MENU: "It is the best-liked option.",
+    DINNER: "It is the only option left.",
+    "Shall we cancel the karaoke?": "Assumed: whoever likes",
+    "Shall we stop ordering pizza?": "Assumed: whoever likes",
+    "Which two should go: pizza, sushi, satay or tacos?": "These are the best-liked items.",
+}
+
+
 @pytest.mark.parametrize(
     ("question", "taken", "dropped"),
     [
@@ -74,7 +82,7 @@ async def test_assumption_is_stated_and_can_be_reversed(group: Group, question: 
     state = await ask(group, question)
     assert state.winner == taken
     assert state.understanding.assumption.startswith("Assumed: ")
-    assert re.search("best.liked|only option left|Assumed: whoever likes", state.record.model_dump_json())
+    assert WHY_IT_WON[question] in state.record.model_dump_json()
     assert (await reverse(group, state.room_id, "give_up")).winner == dropped
     restored = await reverse(group, state.room_id, "take")
     assert (restored.winner, restored.issues) == (taken, state.issues)
