@@ -72,9 +72,18 @@ def quote_own_part(asked: RoomQuestion, record: DecisionRecord, person: str) -> 
     """Return the lines of the mediator's decision that name a person. Where no tasks are listed, they give the work."""
     if asked.tasks or record.written_by != "mediator":
         return []
-    given_name = set(_WORD.findall(asked.get_name(person))[:1])
+    name = _find_distinct_name(asked, person)
     decided = [line for section in record.sections if section.name == "decision" for line in section.lines]
-    return [line for line in decided if given_name.intersection(_WORD.findall(line))]
+    return [line for line in decided if name in _WORD.findall(line)]
+
+
+def _find_distinct_name(asked: RoomQuestion, person: str) -> str | None:
+    """Return the first word of a person's name that no other participant's name has, if there is one."""
+    others = " ".join(asked.get_name(other) for other in asked.participants if other != person)
+    for word in _WORD.findall(asked.get_name(person)):
+        if word.isalpha() and word not in _WORD.findall(others):
+            return word
+    return None
 
 
 def describe_work(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> list[str]:

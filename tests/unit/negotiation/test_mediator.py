@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from negotiation.outcomes.personal import quote_own_part
 from negotiation.phrases import CLOSED, PHRASES
 from negotiation.record import build_record
 from negotiation.summary import summarise_room
@@ -252,3 +253,10 @@ async def test_a_member_is_shown_the_lines_of_a_proposal_that_name_them() -> Non
     room = Outing(PROPOSAL | {"decision": ["We take bananas to the lido.", "Ana drives.", "Ben pays."]})
     await room.run()
     assert view_openly(await room.events(), "ana").build_state().you.for_you == ["Ana drives."]
+
+
+async def test_namesakes_are_not_shown_each_others_lines() -> None:
+    room = Outing(PROPOSAL | {"decision": ["We go to the lido.", "Sam Berg drives.", "Sam Ito pays."]})
+    await room.run()
+    asked = (await room.history()).get_config().proposal.replace(names={"ana": "Sam Berg", "ben": "Sam Ito"})
+    assert quote_own_part(asked, await read(room), "ana") == ["Sam Berg drives."]
