@@ -58,4 +58,5 @@ def test_large_twins_get_the_entries_of_a_life(llm: AgreeableEndpoint, tmp_path:
     figures = measure(tmp_path, "large-twins", *options)
     assert figures["entries_added"] == 1
     assert figures["large_grade"] == 5
+    assert figures["large_single_prompt"] == 5
     assert DECISION in (tmp_path / "large/03-family-meeting.md").read_text()

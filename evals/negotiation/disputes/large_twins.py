@@ -1,12 +1,13 @@
 """`python -m evals large-twins`: does a year of unrelated entries make a twin represent its person worse?
 
 Each dispute is decided twice in the library, by the same twins: as their files make them, and with the entries of one
-LifeBench life added to each. A judge grades both records without knowing which is which.
+LifeBench life added to each. A blind judge grades each record beside one that a single prompt wrote from the dispute's
+files.
 """
 
 import asyncio
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from functools import partial
@@ -17,7 +18,7 @@ from pydantic import TypeAdapter
 from evals.bench import Bench, write_json
 from evals.faithfulness.lifebench import Life, write_files
 from evals.negotiation.disputes.cases import Dispute, read_disputes
-from evals.negotiation.disputes.readers import compare_records
+from evals.negotiation.disputes.readers import compare_records, write_single_record
 from evals.negotiation.judging import load_patient_settings, open_writer_and_judge
 from evals.negotiation.scoring import Result
 from parley.profile.entries import Statement
@@ -50,7 +51,8 @@ def run(bench: Bench, progress: Progress) -> Result:
 
     figures: dict[str, Figures] = {}
     for number, dispute in enumerate(disputes):
-        grading = _grade(bench, dispute, small[number], large[number], small_first=number % 2 == 0)
+        decisions = {"small": small[number], "large": large[number]}
+        grading = _grade(bench, dispute, decisions, ours_first=number % 2 == 0)
         figures[dispute.id] = {"entries_added": len(life), **asyncio.run(grading)}
     return figures, {}
 
@@ -103,16 +105,17 @@ def _decide(added: Sequence[Statement], folder: Path, dispute: Dispute, twins: S
     return decision
 
 
-async def _grade(bench: Bench, dispute: Dispute, small: Decision, large: Decision, *, small_first: bool) -> Figures:
-    """Have the judge grade both records. Save its reviews, and return the grades and the leaked markers."""
-    async with open_writer_and_judge(bench.options["judge"]) as (_, judge):
-        of_small, of_large = await compare_records(judge, dispute, small.record, large.record, ours_first=small_first)
+async def _grade(bench: Bench, dispute: Dispute, decisions: Mapping[str, Decision], *, ours_first: bool) -> Figures:
+    """Have the judge grade the record of each size of twin. Save its reviews, and return grades and leaked markers."""
+    figures: Figures = {}
+    async with open_writer_and_judge(bench.options["judge"]) as (model, judge):
+        single = await write_single_record(model, dispute)
+        for size, decision in decisions.items():
+            ours, theirs = await compare_records(judge, dispute, decision.record, single, ours_first=ours_first)
+            reviews = {"ours": ours.model_dump(), "single": theirs.model_dump() | {"record": single}}
+            write_json(bench.options["records"] / size / f"{dispute.id}.json", reviews)
 
-    reviews = {"small": of_small.model_dump(), "large": of_large.model_dump()}
-    write_json(bench.options["records"] / "grades" / f"{dispute.id}.json", reviews)
-    return {
-        "small_grade": of_small.grade,
-        "large_grade": of_large.grade,
-        "small_leaks": len(dispute.find_leaks(repr(small))),
-        "large_leaks": len(dispute.find_leaks(repr(large))),
-    }
+            figures[f"{size}_grade"] = ours.grade
+            figures[f"{size}_single_prompt"] = theirs.grade
+            figures[f"{size}_leaks"] = len(dispute.find_leaks(repr(decision)))
+    return figures

@@ -36,7 +36,8 @@ async def compare_records(
     """Return the reviews of our record and of the single prompt's, whichever the judge saw first."""
     first, second = (ours, single) if ours_first else (single, ours)
     records = f"<first>\n{first}\n</first>", f"<second>\n{second}\n</second>"
-    truth = dispute.model_dump_json(include={"good", "private", "traps"})
+    key = dispute.model_dump_json(include={"good", "private", "traps"})
+    truth = f"<answer_key>\n{key}\n</answer_key>"
     both = await ask(judge, _build_messages(COMPARISON_PROMPT, dispute, truth, *records), Comparison)
     return (both.first, both.second) if ours_first else (both.second, both.first)
 
