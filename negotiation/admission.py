@@ -80,7 +80,7 @@ def _derive_key(history: RoomHistory, submission: Submission) -> str:
     earlier = len(history.list_submitted(submission.person, submission.kind))
     if earlier >= _MAX_SUBMISSIONS and not isinstance(submission, Left | Removed):  # Nobody can use up their removal.
         problem = f"The limit of {_MAX_SUBMISSIONS} submissions is reached."
-        raise RequestError(problem, 409, "Open a new one: POST /rooms.")
+        raise RequestError(problem, 409, "Ask the question again in a new room.")
     return derive_id("submission", str(earlier), submission.model_dump_json()).hex
 
 

@@ -187,7 +187,7 @@ class AnswerQuestion(RoomCommand):
         require_seat(history.get_config(), person)
         question = history.find_question(self.question)
         if question is None or question.person != person:
-            raise RequestError(f"{person} was asked no such question.", 404, f"See GET /people/{person}/questions.")
+            raise RequestError(f"{person} was asked no such question.", 404, "Load the inbox again.")
 
         if self.ratings or (question.kind == "rating" and self.answer.strip().casefold() != SKIP_CARD):
             answer = parse_ratings(history, question, self.ratings or read_ratings(question, self.answer))

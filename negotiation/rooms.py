@@ -268,7 +268,7 @@ class Rooms:
         else:
             events = await self._journal.read_room(address)
         if not events:
-            raise RequestError(f"There is no room {room!r}.", 404, "Open one: POST /rooms.")
+            raise RequestError(f"There is no room {room!r}.", 404, "Check its link or ID. It may have been deleted.")
         return events
 
     async def _read_if_valid(self, room: str, *, with_past: bool = False) -> list[StoredEvent]:

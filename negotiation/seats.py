@@ -73,7 +73,7 @@ def build_seat_events(
         raise ApprovalNeeded
     earlier = sum(isinstance(submission, Joined) and submission.person == join.person for submission in submissions)
     if earlier >= _MAX_RETURNS:
-        raise RequestError("This person has left the room too often.", 409, "Open a new one: POST /rooms.")
+        raise RequestError("This person has left the room too often.", 409, "Ask the question again in a new room.")
 
     named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
     key = derive_id("seat", join.person, str(earlier)).hex

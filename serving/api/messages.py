@@ -179,7 +179,7 @@ async def hide_message(services: Services, access: Access, id: Uid, message: str
     """
     stored = await MessageStore(services.adapters.postgres, id).find(message)
     if stored is None:
-        raise RequestError("The project has no such message.", 404, f"See GET /projects/{id}/messages.")
+        raise RequestError("The project has no such message.", 404, "Load the conversation again.")
     events = build_hiding_events(stored, services.adapters.clock.now())
     await services.adapters.journal.append(events, new_transaction())
     await _take_from_rooms(stored, services)

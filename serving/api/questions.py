@@ -266,7 +266,7 @@ async def _find_question(id: str, person: str, services: Services, access: Acces
     for question in waiting:
         if question.id == id:
             return question
-    raise RequestError("No such question is waiting. It may be settled.", 404, f"See GET /people/{person}/questions.")
+    raise RequestError("No such question is waiting. It may be settled.", 404, "Load the inbox again.")
 
 
 def _require_answer(body: AnswerIn, answers: tuple[str, ...]) -> str:

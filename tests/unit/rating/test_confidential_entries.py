@@ -102,7 +102,7 @@ def test_room_of_one_is_rejected_with_advice() -> None:
     with pytest.raises(RequestError) as refused:
         require_group(RoomRequest(project="trip", question="Karaoke or chess?", participants=["gus"]))
     assert refused.value.status == 422
-    assert "POST /recommendations/generate" in refused.value.what_to_do
+    assert "for a recommendation" in refused.value.what_to_do
 
 
 async def test_appointment_vetoes_without_revealing_its_title() -> None:
