@@ -5,6 +5,7 @@ from pathlib import Path
 
 import psycopg
 import pytest
+from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres, postgres
 from memory.postgres import Postgres
@@ -105,6 +106,27 @@ async def test_only_entries_given_to_the_group_by_hand_stay_released(conninfo: s
             {"change": "group", "released_to": ["club"]},
             {"change": "confirm"},
         ]
+
+
+async def test_twins_no_longer_count_as_answers(conninfo: str, migrations: Path) -> None:
+    """In 0.3.0, a turnout included confident twins. Here Ana votes twice, and Ben only comments."""
+    counted = {"turnout": {"answered": 3, "expected": 3}}
+    result = ("result", {"result": counted, "summary": counted})
+    vote = ("submission", {"submission": {"kind": "vote", "person": "ana"}})
+    comment = ("submission", {"submission": {"kind": "comment", "person": "ben"}})
+
+    with psycopg.connect(conninfo) as connection:
+        connection.execute((migrations / "0001_format_9.sql").read_bytes())
+        connection.execute("INSERT INTO stream VALUES ('room/a', 5, '')")
+        for version, (kind, payload) in enumerate([result, vote, vote, comment, result], 1):
+            insert = "INSERT INTO event VALUES ('room/a', %s, gen_random_uuid(), %s, %s, now(), now(), '', %s)"
+            connection.execute(insert, [version, kind, version, Jsonb(payload)])
+
+        connection.execute((migrations / "0016_own_answers.sql").read_bytes())
+        rows = connection.execute("SELECT payload FROM event WHERE kind = 'result' ORDER BY version").fetchall()
+
+    assert [payload["result"]["turnout"]["answered"] for (payload,) in rows] == [0, 1]
+    assert [payload["summary"]["turnout"]["answered"] for (payload,) in rows] == [0, 1]
 
 
 async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:
