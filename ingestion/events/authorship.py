@@ -219,9 +219,16 @@ class DocumentAuthorship:
                 )
             )
 
-        has_sent = bool(_match_given_name(by_speaker, person))  # Between namesakes, they may be either.
-        is_received = bool(self._list_own_recipients()) and not has_sent
+        is_received = self._is_received(by_speaker.keys())
         return FileAuthors(authors=tuple(authors), unattributed=unattributed, is_received=is_received)
+
+    def _is_received(self, speakers: Set[str]) -> bool:
+        """Return whether the uploader only received the items: mails to them, or a chat named after its one writer."""
+        if _match_given_name(speakers, self._upload.person):  # Between namesakes, they may be either.
+            return False
+        if self._document.source == "whatsapp":
+            return all(item.author == item.thread for item in self._document.items)
+        return bool(self._list_own_recipients())
 
     def _list_own_recipients(self) -> set[str]:
         """Return the recipients of the document's mails who may be the uploader."""

@@ -46,6 +46,20 @@ def test_uploader_is_found_only_on_evidence(authors: list[str], own: set[str] | 
     assert decide(chat(*authors)) == own
 
 
+@pytest.mark.parametrize(
+    ("title", "writers", "own"),
+    [
+        ("Bank", ["Bank"], set()),
+        ("Bank", ["Bank", "Storm"], ASKS),
+        ("Choir", ["Storm"], ASKS),
+        ("Ana Sousa", ["Ana Sousa"], {"Ana Sousa"}),
+    ],
+)
+def test_an_unanswered_chat_brings_no_question(title: str, writers: list[str], own: set[str] | None) -> None:
+    text = "".join(f"20/05/2026, 09:00 - {writer}: Hello.\n" for writer in writers)
+    assert decide(parse(f"WhatsApp Chat with {title}.txt", text)) == own
+
+
 def test_first_name_of_another_member_is_asked_about() -> None:
     assert decide(chat("Ana", "Ben"), members=["Ben Hall"]) == {"Ana"}
     assert decide(chat("Ana", "Ben"), members=["Ana Lima"]) is ASKS
