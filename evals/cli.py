@@ -327,7 +327,7 @@ def disputes(
 
 @register
 def large_twins(
-    life: Annotated[Path, Option(exists=True, dir_okay=False, help="One life of LifeBench, as JSON.")],
+    life: Annotated[list[Path], Option(exists=True, dir_okay=False, help="A life of LifeBench, whose entries are added. Repeatable.")],
     judge: Annotated[str, Option(help="A model to grade the records.")],
     data: OwnData = None,
     records: Annotated[Path, Option(help="Keeps the life's entries, records and reviews.")] = Path("out/large-twins"),
@@ -336,7 +336,7 @@ def large_twins(
     from evals.negotiation import scoring
     from evals.negotiation.disputes import cases, large_twins
 
-    options = {"life": life, "judge": judge, "records": records}
+    options = {"lives": life, "judge": judge, "records": records}
     return Benchmark(large_twins.run, data or cases.DISPUTES, scoring.print_results, options)
 
 

@@ -1,7 +1,7 @@
 """`python -m evals large-twins`: does a year of unrelated entries make a twin represent its person worse?
 
-Each dispute is decided twice in the library, by the same twins: as their files make them, and with the entries of one
-LifeBench life added to each. A blind judge grades each record beside one that a single prompt wrote from the dispute's
+Each dispute is decided twice in the library, by the same twins: as their files make them, and with the entries of some
+LifeBench lives added to each. A blind judge grades each record beside one that a single prompt wrote from the dispute's
 files.
 """
 
@@ -37,8 +37,8 @@ def run(bench: Bench, progress: Progress) -> Result:
     disputes = read_disputes(bench.data)[: bench.limit]
 
     progress.begin(4)
-    life = load_entries(bench.options["life"], records)
-    progress.step("the life")
+    added = [entry for life in bench.options["lives"] for entry in load_entries(life, records)]
+    progress.step("the lives")
 
     groups = [[_create_twin(person.title(), dispute.now) for person in dispute.people] for dispute in disputes]
     with ThreadPoolExecutor() as threads:
@@ -46,14 +46,14 @@ def run(bench: Bench, progress: Progress) -> Result:
         progress.step("the files")
         small = list(threads.map(partial(_decide, (), records / "small"), disputes, groups))
         progress.step("small twins")
-        large = list(threads.map(partial(_decide, life, records / "large"), disputes, groups))
+        large = list(threads.map(partial(_decide, added, records / "large"), disputes, groups))
         progress.step("large twins")
 
     figures: dict[str, Figures] = {}
     for number, dispute in enumerate(disputes):
         decisions = {"small": small[number], "large": large[number]}
         grading = _grade(bench, dispute, decisions, ours_first=number % 2 == 0)
-        figures[dispute.id] = {"entries_added": len(life), **asyncio.run(grading)}
+        figures[dispute.id] = {"entries_added": len(added), **asyncio.run(grading)}
     return figures, {}
 
 
