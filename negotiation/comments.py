@@ -31,6 +31,16 @@ def find_next_pass(history: RoomHistory) -> datetime | None:
     return times[-1] + COMMENT_PAUSE if times else None
 
 
+def is_debate_pending(history: RoomHistory) -> bool:
+    """Return whether a pass with an LLM is running or about to start, so that what leads may change."""
+    config = history.get_config()
+    if history.status != "open" or not (config.has_debate and config.model):
+        return False
+    debate = history.debate
+    is_under_way = not history.is_settled and (debate.is_pass_wanted or debate.running is not None)
+    return is_under_way or find_next_pass(history) is not None
+
+
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
     """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
     match submission:

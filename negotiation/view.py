@@ -7,7 +7,7 @@ from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from negotiation.comments import find_next_pass
+from negotiation.comments import find_next_pass, is_debate_pending
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.personal import describe_for_person, quote_own_part
@@ -96,6 +96,7 @@ class RoomProgress(_Shown):
         default=False, description="A twin was still reading at the last count. No room waits for a long history."
     )
     next_pass_at: datetime | None = Field(default=None, description="When the twins will debate the new comments.")
+    is_debate_pending: bool = Field(default=False, description="A debate with an LLM is running or about to start.")
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
@@ -214,6 +215,11 @@ class RoomView:
         return self._history.is_settled
 
     @property
+    def is_debate_pending(self) -> bool:
+        """Whether a pass with an LLM is running or about to start."""
+        return is_debate_pending(self._history)
+
+    @property
     def turnout(self) -> Turnout | None:
         """How many had answered at the last count. None before the first, or if the room waits for nobody."""
         result = self._history.last_count.result
@@ -318,6 +324,7 @@ class RoomView:
                 waiting_for=history.waiting_for,
                 is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
                 next_pass_at=find_next_pass(history),
+                is_debate_pending=self.is_debate_pending,
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),

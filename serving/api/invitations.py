@@ -133,6 +133,7 @@ class InvitationOut(Schema):
     question: str | None = None
     timezone: str | None = None
     turnout: Turnout | None = None
+    is_debate_pending: bool = Field(default=False, description="A debate with an LLM is running or about to start.")
     secret: bool = False
     notice: str = Field(default="", description="Who will see the vote. Show it with the ballot.")
     ballot: list[BallotSection] = Field(default=[])
@@ -243,6 +244,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.timezone = config.proposal.timezone
     invitation.status = view.status
     invitation.turnout = view.turnout
+    invitation.is_debate_pending = view.is_debate_pending
 
     invitation.has_joined = person in config.proposal.participants
     invitation.needs_approval = not invitation.has_joined and (link.needs_approval or has_expected_size(config))

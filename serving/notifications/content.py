@@ -55,10 +55,12 @@ class NotifiedProposal(Value):
     Attributes:
         option: The ID with which to agree.
         details: What to read before agreeing: the decision in full, and its open points.
+        is_debate_pending: The twins are debating again, or are about to.
     """
 
     option: str
     details: tuple[str, ...]
+    is_debate_pending: bool
 
 
 class NotificationContent(Value):
@@ -118,7 +120,7 @@ def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | No
         title=record.title,
         text="\n".join(sentences),
         link=f"#/rooms/{view.id}",
-        proposal=NotifiedProposal(option=leader.result_id, details=details),
+        proposal=NotifiedProposal(option=leader.result_id, details=details, is_debate_pending=view.is_debate_pending),
     )
 
 

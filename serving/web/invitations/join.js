@@ -7,11 +7,12 @@ import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { createObjection, postObjection } from "../room/own-ballot.js";
-import { AGREEMENT_IS_PUBLIC } from "../room/response.js";
+import { AGREEMENT_IS_PUBLIC, renderCaution } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
 import { renderTitle } from "../room/title.js";
 import { renderWaiting } from "./waiting.js";
 
+const DEBATING = "The group’s twins, their AI assistants, are debating this now.";
 const PROGRESS = {
   invited: "Not answered yet",
   joined: "Not answered yet",
@@ -61,7 +62,7 @@ function renderRooms(token, { invited_by, rooms }) {
 
 /** @param {ViewContext} context @param {Api.InvitationOut} invitation */
 function renderInvitation({ me, id: token, signal }, invitation) {
-  const { title, invited_by, room, question, turnout, status } = invitation;
+  const { title, invited_by, room, question, turnout, status, leading } = invitation;
   if (invitation.has_joined) {
     enter(invitation);
     return h("h1", title);
@@ -71,8 +72,9 @@ function renderInvitation({ me, id: token, signal }, invitation) {
   return h(
     ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
-    room ? renderTitle({ title, question }, !invitation.leading) : h("h1", title),
-    status === "open" && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
+    room ? renderTitle({ title, question }, !leading) : h("h1", title),
+    !leading && invitation.is_debate_pending && h("p.lead", DEBATING),
+    status === "open" && !leading && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
     h(".card.stack", needsProvider ? renderSignInOptions(me) : renderJoinForm(me, token, invitation)),
@@ -85,7 +87,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 /** @param {Session} me @param {string} token @param {Api.InvitationOut} invitation */
 function renderJoinForm(me, token, invitation) {
   const send = h("button.primary", "Join");
-  const proposed = h(".stack", { role: "region", "aria-label": "The twins propose" });
+  const proposed = h(".stack", { role: "region", "aria-label": "The twins propose", hidden: true });
   const terms = h("small", { hidden: true }, AGREEMENT_IS_PUBLIC);
   const { objection, reason } = createObjection();
   const startObjection = () => {
@@ -115,7 +117,7 @@ function renderJoinForm(me, token, invitation) {
   const show = (current, mayAgree) => {
     const { ballot: sections, proposal, version, notice, secret, timezone } = current;
     leading = current.leading;
-    fill(proposed, leading && renderLeading(leading)).hidden = !leading;
+    fill(proposed, leading && renderLeading(current)).hidden = !leading;
     ballot.show({ sections, proposal, version, notice, secret }, timezone);
     setAgreeing(mayAgree && Boolean(leading));
   };
@@ -164,7 +166,8 @@ function renderJoinForm(me, token, invitation) {
   if (invitation.status === "open") show(invitation, true);
   return form(
     join,
-    leading && [proposed, objection],
+    proposed,
+    objection,
     !ballot.isEmpty() && ballot.element,
     uid
       ? h(
@@ -180,11 +183,12 @@ function renderJoinForm(me, token, invitation) {
   );
 }
 
-/** @param {Api.LeadingResult} leading */
-const renderLeading = ({ headline, details }) => [
+/** @param {Api.InvitationOut} invitation */
+const renderLeading = ({ leading, is_debate_pending }) => [
   h("p.kicker", "The twins propose"),
-  h("h2.headline", { dir: "auto" }, headline),
-  details.map((line) => h("p", { dir: "auto" }, line)),
+  h("h2.headline", { dir: "auto" }, leading.headline),
+  is_debate_pending && renderCaution(),
+  leading.details.map((line) => h("p", { dir: "auto" }, line)),
 ];
 
 /** @param {Api.InvitationOut} invitation */

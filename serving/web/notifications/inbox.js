@@ -5,7 +5,7 @@ import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, tag } from "../lib/widgets.js";
-import { AGREEMENT_IS_PUBLIC, agree, renderForYou } from "../room/response.js";
+import { AGREEMENT_IS_PUBLIC, agree, renderCaution, renderForYou } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -87,6 +87,7 @@ function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
     h("h2", heading),
     h("a", { href: link }, title),
     h("p", { dir: "auto" }, h("b", headline)),
+    proposal.is_debate_pending && renderCaution(),
     renderForYou(own),
     proposal.details.map(renderLine),
     actions(

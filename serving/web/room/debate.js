@@ -48,13 +48,6 @@ export function isDebating(state, wasDebating = false) {
   return wasDebating || !rounds.length || ["positions", "debate", "mediation"].includes(phase);
 }
 
-/**
- * Whether a pass with an LLM is scheduled or running.
- * @param {Room} state
- */
-export const isPassPending = (state) =>
-  Boolean(state.config.model && state.next_pass_at) || isDebating(state, state.phase === "check");
-
 /** @param {string} room @param {Api.PublicMessage} message */
 function renderHiding(room, { id, kind, voice }) {
   const silence = voice === "twin" ? ` That twin posts no other ${kind} here.` : "";

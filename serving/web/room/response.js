@@ -35,6 +35,8 @@ export async function agree(id, uid, option) {
   toast("You have agreed.");
 }
 
+export const renderCaution = () => h("p.asked-again", "The twins are taking another look, so this may change.");
+
 /** @param {string[]} lines What a result means for the reader. */
 export function renderForYou(lines) {
   const items = lines.map((line) => h("li", line));

@@ -8,7 +8,7 @@ import { actions, toast } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
-import { createDebate, isDebating, isPassPending } from "./debate.js";
+import { createDebate, isDebating } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
@@ -21,11 +21,9 @@ import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
-import { findLeader, isProposed, renderResponse } from "./response.js";
+import { findLeader, isProposed, renderCaution, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
-
-const MAY_CHANGE = "The twins are taking another look, so this may change.";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -163,8 +161,8 @@ function createSharedParts(remove, onObject) {
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
     redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
-    const mayChange = Boolean(findLeader(state)) && isPassPending(state);
-    redraw(parts.caution, mayChange, () => mayChange && h("p.asked-again", MAY_CHANGE));
+    const mayChange = Boolean(findLeader(state)) && state.is_debate_pending;
+    redraw(parts.caution, mayChange, () => mayChange && renderCaution());
     const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
     redraw(parts.response, answer, () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));

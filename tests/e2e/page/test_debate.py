@@ -145,10 +145,22 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         tab.check_layout("proposal")
         tab.unfold("Your answer")
         expect(tab.page.get_by_role("radiogroup", name="proposal")).to_contain_text(" ".join(DECISION))
+        script.may_mediate.clear()
+        token = client.api.create_link("app", room=room["room_id"]).url.rpartition("/")[2]
+        assert not client.api.preview_invitation(token=token).is_debate_pending
+        client.api.post_room_message(room["room_id"], person="ana", text="Who pays for the check?")
         tab.press("Ask the twins to debate again")
         tab.expect_text("The twins will debate again.")
+        tab.expect_text("taking another look")
+        assert client.api.preview_invitation(token=token).is_debate_pending
+        tab.follow("Inbox")
+        expect(tab.page.get_by_role("group", name="Proposed")).to_contain_text("taking another look")
+        tab.check_layout("inbox-debating")
+
+        script.may_mediate.set()
         assert client.api.wait_for_room(room["room_id"]).you.passes_left == 1
-        token = client.api.create_link("app", room=room["room_id"]).url.rpartition("/")[2]
+        tab.follow("Read more or object")
+        tab.unfold("Your answer")
         offered = client.api.preview_invitation(token=token).proposal
         assert offered.wording.splitlines() == DECISION
         tab.mark("proposal", "Yes")
