@@ -230,9 +230,9 @@ class Debate:
         quotes = _find_latest(self.quotes, person)
         return quotes.content if quotes and quotes.hidden_at is None else ()
 
-    def get_mode(self, person: str) -> SpeakingMode:
-        """Return how a twin took part in its latest pass."""
-        return self.openings[person].mode if person in self.openings else "only_vote"
+    def get_mode(self, person: str) -> SpeakingMode | None:
+        """Return how a twin took part in its latest pass, or None before its first."""
+        return self.openings[person].mode if person in self.openings else None
 
     def has_taken_over(self, person: str) -> bool:
         """Return whether a position of the person was sent, withdrawn or hidden. Their twin then writes none here."""

@@ -77,9 +77,13 @@ class PublicMessage(Public):
 
 
 class OwnPart(Public):
-    """The reader's position and confidential note. What is not posted goes only to the mediator."""
+    """The reader's position and confidential note. What is not posted goes only to the mediator.
 
-    mode: SpeakingMode
+    Attributes:
+        mode: How their twin took part in its latest debate. None before its first.
+    """
+
+    mode: SpeakingMode | None
     position: PublicMessage | None
     is_posted: bool
     note: str

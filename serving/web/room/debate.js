@@ -59,10 +59,13 @@ function renderHiding(room, { id, kind, voice }) {
 }
 
 /**
- * A twin's mode is known only once it has opened the debate.
+ * Whether the reader's twin says nothing here: it only votes, or came after the debate.
  * @param {Room} state
  */
-const isSilent = (state) => state.status === "open" && !isDebating(state) && state.debate?.mode === "only_vote";
+function isSilent({ status, debate, is_debate_pending }) {
+  if (status !== "open" || !debate) return false;
+  return debate.mode ? debate.mode === "only_vote" : !is_debate_pending;
+}
 
 /** @param {Room} state */
 function renderNote(state) {

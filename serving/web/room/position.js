@@ -62,7 +62,7 @@ function renderPosition(state) {
     openFormDialog("Your position", (data) => send(data.get("text")), words, submitButton("Send"));
   };
   if (!position) {
-    const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here.";
+    const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
     return renderPart("Position", "", why, mayChange(state) && button("Write my position", edit));
   }
   const audience = is_posted ? POSTED : [UNSENT, state.config.model && " The mediator reads it in confidence."];
