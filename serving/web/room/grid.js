@@ -12,14 +12,14 @@ export function renderGrid(state) {
   const voters = state.grid.voters.filter((uid) => state.grid.rows.some(({ votes }) => votes[uid]));
   if (!voters.length) return null;
 
-  // The mediator's proposal is answered, and wins, as a whole. Its row then stands for its parts.
-  const winner = state.result?.winner;
-  const proposal = winner?.wording && state.grid.rows.find(({ issue, option }) => !issue && option === winner.id);
-  const rows = state.grid.rows.filter(({ votes }) => !proposal || Object.keys(votes).length > 0);
+  // A combination, or the mediator's proposal, is agreed to as a whole. Its row then stands for its parts.
+  const whole = state.grid.rows.find(({ issue, option }) => !issue && option === state.result?.winner?.id);
+  const rows = state.grid.rows.filter(({ votes }) => !whole || Object.keys(votes).length > 0);
+  const hasGaps = rows.some(({ votes }) => voters.some((uid) => !votes[uid]));
   const heads = ["Option", ...voters.map(state.name)].map((title) => h("th", { scope: "col" }, title));
   /** @param {Api.GridRow} row */
   const renderRow = (row) => {
-    const outcome = proposal && row !== proposal ? "" : describeOutcome(row, state);
+    const outcome = whole && row !== whole ? "" : describeOutcome(row, state);
     const totals = h("small", outcome && [tag(outcome, "chosen"), " "], describeCounts(row));
     return h(
       "tr",
@@ -36,7 +36,7 @@ export function renderGrid(state) {
       { role: "region", "aria-label": "Votes", tabindex: 0 },
       h("table", h("thead", h("tr", heads)), h("tbody", rows.map(renderRow))),
     ),
-    h("small", "Twins’ ballots are not shown.", rows.some((row) => row.if_need_be) && " (✓) means “if need be”."),
+    h("small", hasGaps ? "A dash leaves it to that person’s twin, whose ballot is not shown." : "Twins’ ballots are not shown.", rows.some((row) => row.if_need_be) && " (✓) means “if need be”."),
   );
 }
 
@@ -74,6 +74,6 @@ function describeCounts(row) {
 /** @param {Api.GridCell} cell */
 function renderCell(cell) {
   if (cell && !cell.answer) return h("td", h("small", `${formatNumber(cell.score)} of 5`));
-  const { label = "No answer", symbol = "–", tone } = ANSWERS.find(({ value }) => value === cell?.answer) ?? {};
+  const { label = "Left to their twin", symbol = "–", tone } = ANSWERS.find(({ value }) => value === cell?.answer) ?? {};
   return h("td", h("span", { class: tone, role: "img", "aria-label": label, title: label }, symbol));
 }

@@ -24,6 +24,7 @@ def test_one_tap_agrees_and_another_leader_asks_again(server: RunningServer, cli
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
     tab.expect_text("1 of 3 has answered")
+    expect(tab.page.get_by_role("row", name="Sushi").get_by_role("img")).to_have_accessible_name("Left to their twin")
     tab.check_layout("agreed")
 
     client.ask(bert, "I never eat pizza.")
