@@ -68,7 +68,7 @@ class InboxStore(PostgresStore):
         )
 
     async def count_unread(self, person: str) -> int:
-        """Count a person's unread notifications, up to 100."""
+        """Count the rooms and projects with news for a person, among up to 100 unread notifications."""
         return await self._postgres.fetch_value("count_unread", person=person)
 
     async def select_unread_rooms(self, person: str, streams: list[str]) -> set[str]:

@@ -70,6 +70,7 @@ def test_a_notice_names_the_task_and_takes_the_agreement(server: RunningServer, 
         )
 
     assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("proposed"), "Fay is told the proposal")
+    assert client.api.list_notifications(fay).unread == 1  # Her invitation is about the same room.
     tab.open_as(fay, f"{server.url}/#/rooms/{room['room_id']}")
     expect(tab.record.get_by_role("list", name="For you")).to_have_text("You have “cooking”, 3 hours.")
     tab.expect_text("Your answer")
