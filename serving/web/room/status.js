@@ -35,11 +35,10 @@ export const statusTag = ({ status }) => tag(...STATUSES[status]);
 
 /** @param {Room} state */
 export function renderStatus(state) {
-  const { status, config, turnout, closes_at, closed_by } = state;
+  const { status, config, closes_at, closed_by } = state;
   const facts = joinParts(
     status === "closed" && CLOSE_REASONS[closed_by],
     config.is_secret && "Secret votes",
-    turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
     status === "open" && closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
   return [statusTag(state), " ", h("small", facts), " ", h("small.counting", isBusy(state) && state.progress.text)];

@@ -23,7 +23,7 @@ def test_one_tap_agrees_and_another_leader_asks_again(server: RunningServer, cli
 
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
-    tab.expect_text("1 of 3 has answered")
+    tab.expect_text("Waiting for 2 more people")
     expect(tab.page.get_by_role("row", name="Sushi").get_by_role("img")).to_have_accessible_name("Left to their twin")
     tab.check_layout("agreed")
 
@@ -99,7 +99,7 @@ def test_a_newcomer_agrees_or_objects_from_the_link(server: RunningServer, clien
     tab.type("What is your name?", "Jorun")
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
-    tab.expect_text("1 of 4 has answered")
+    tab.expect_text("Waiting for 3 more people")
     tab.check_layout("link-agreed")
 
     tab.page.evaluate("localStorage.clear(); sessionStorage.clear()")

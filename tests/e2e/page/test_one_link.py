@@ -130,7 +130,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     nina.press("Change when it closes")
     nina.type("How many are you?", "4")
     nina.press("Save")
-    nina.expect_text("3 of 4 have answered")
+    nina.expect_text("Waiting for 1 more person")
 
     rob.type("What is your name?", "Rob")
     answer(rob, "Yes", "No", "No")

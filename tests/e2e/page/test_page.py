@@ -268,7 +268,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_role("combobox", name="Sushi").select_option("1")
     tab.check_layout("vote")
     tab.press("Cast my vote")
-    tab.expect_text("1 of 2 has answered")
+    tab.expect_text("Waiting for 1 more person")
     expect(tab.decision).to_have_count(0)
     tab.check_layout("waiting")
     finn.api.cast_vote(tab.last_segment, "finn", option="Curry")

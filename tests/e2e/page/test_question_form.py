@@ -62,7 +62,7 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     assert client.api.list_rooms(project=project) == []
 
     tab.press("Ask the group")
-    tab.expect_text("0 of 2 have answered")
+    tab.expect_text("Waiting for 2 people")
     room = client.room(tab.last_segment)
     expect(page.get_by_role("heading", level=1)).to_have_text("Autumn barbecue")
     expect(page.get_by_text(room["question"])).to_have_count(1)
