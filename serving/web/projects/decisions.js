@@ -14,7 +14,7 @@ const PAGE_SIZE = 10;
 
 /**
  * Return the `element`, `update(latestRooms, news)` and `countUnread()`.
- * A room that waits for the reader is left out, because the project's home lists it above.
+ * An undecided room that waits for the reader is left out, because the project's home lists it above.
  * @param {Session} me @param {string} id
  */
 export function createDecisions(me, id) {
@@ -43,9 +43,10 @@ export function createDecisions(me, id) {
   const loadRows = async () => {
     if (search === "all rooms") return loadPage(fetchRooms);
     if (search) return loadLog(search);
-    const undecided = latest.rooms.filter((room) => isUndecided(room) && !latest.waiting.includes(room.room_id));
-    const log = await loadLog({}, [...latest.waiting, ...undecided.map(({ room_id }) => room_id)]);
-    return [...undecided.map(renderRoom), ...log];
+    const undecided = latest.rooms.filter(isUndecided);
+    const undecidedIds = undecided.map(({ room_id }) => room_id);
+    const listed = undecided.filter(({ room_id }) => !latest.waiting.includes(room_id));
+    return [...listed.map(renderRoom), ...(await loadLog({}, undecidedIds))];
   };
   const describeNothing = () => {
     if (search) return "Nothing was found.";

@@ -172,11 +172,9 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     day = chosen[0]["start"][:10].replace("-", "")
     assert re.search(f"DTSTART.*:{day}", tab.download("Add to my calendar").read_text())
     tab.follow("All rooms")
-    tab.expect_text("There is a question for you")  # So it is listed there, and not again in the log.
-    tab.check_layout("project")
-    tab.page.get_by_text("Search and history").click()
-    tab.press("Search")
+    tab.expect_text("There is a question for you")
     tab.expect_text("Decided 1 Jun 2026")
+    tab.check_layout("project")
 
 
 def correct_profile(deployment: Deployment, tab: Tab) -> None:
