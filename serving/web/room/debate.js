@@ -9,21 +9,22 @@ import { renderWithdrawal } from "./withdrawal.js";
 import { announceChange, hasDebate, isBusy } from "./status.js";
 
 /**
- * Return the `element` and `update(state)`.
- * @param {Room} first
+ * Return the `element`, the place `belowMessages`, and `update(state)`.
+ * @param {Room} first @param {Action} onComment
  */
-export function createDebate({ room_id: id, me, config, may_manage }) {
+export function createDebate({ room_id: id, me, config, may_manage }, onComment) {
   const { log, composer, show } = createConversation({
     noun: "comment",
     notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it. It is not a vote.`,
-    post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).finally(announceChange),
+    post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).then(onComment).finally(announceChange),
     renderActions: (message) =>
       message.is_yours ? renderWithdrawal(id, message) : may_manage && renderHiding(id, message),
   });
+  const belowMessages = h(".if-filled", { "aria-live": "polite" });
   const note = h("small");
   const nextPass = actions();
   const step = h("p.step", { role: "status" });
-  const element = h("section.stack.debate", h("h2", "Conversation"), log, step, note, composer, nextPass);
+  const element = h("section.stack.debate", h("h2", "Conversation"), log, belowMessages, step, note, composer, nextPass);
   /** @param {Room} state */
   const update = (state) => {
     const { conversation, status } = state;
@@ -35,7 +36,7 @@ export function createDebate({ room_id: id, me, config, may_manage }) {
     redraw(note, [state.next_pass_at, isSilent(state)], () => renderNote(state));
     redraw(nextPass, [mayAsk, state.passes_left], () => mayAsk && renderPassRequest(state));
   };
-  return { element, update };
+  return { element, belowMessages, update };
 }
 
 /**

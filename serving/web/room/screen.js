@@ -45,7 +45,8 @@ export function createScreen(first, remove) {
   const position = createOwnPosition();
   const offers = createReleaseOffers();
   const why = createWhy();
-  const debate = createDebate(first);
+  // What a comment brings up, such as an offer to reopen, appears where its author is looking.
+  const debate = createDebate(first, () => debate.belowMessages.append(privateCard));
   const seatRequests = h(".stack");
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
@@ -62,7 +63,7 @@ export function createScreen(first, remove) {
   const inPrivate = h(".stack");
   const privateCard = h(
     "details.card.folded-card.notice.in-private.if-filled",
-    h("summary", h("h2", "Please check in private")),
+    h("summary", h("h2", "Please check in private"), " ", h("small", "Does this decision work for you?")),
     inPrivate,
   );
   const questions = h(".stack.if-filled", unfolded, privateCard, shared.precedents);
