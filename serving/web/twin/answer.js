@@ -11,7 +11,18 @@ import { renderQuotes } from "./evidence.js";
 /** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
 
 /** @param {string} text */
-export const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
+const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
+
+/**
+ * An answer that is being written. The server formats it once for each finished line, and the last one is plain.
+ * @param {string} text
+ */
+export function renderUnfinishedText(text) {
+  const lastLineStart = text.lastIndexOf("\n") + 1;
+  const finished = text.slice(0, lastLineStart).trimEnd();
+  const lastLine = text.slice(lastLineStart).replaceAll("*", "");
+  return text && h(".answer-text", finished && renderMarkdown(finished), h("p", { dir: "auto" }, lastLine));
+}
 
 /**
  * Receipts come first, so that a question of the twin is the last thing to read. A tool's result is part of the answer.

@@ -5,7 +5,7 @@ import { Problem, get, path, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
-import { renderAnswer, renderText } from "./answer.js";
+import { renderAnswer, renderUnfinishedText } from "./answer.js";
 import { createScroller } from "./scroller.js";
 import { INTERVIEW, renderTools } from "./tools.js";
 
@@ -149,7 +149,7 @@ async function streamAnswer(conversation, sent, show) {
       if (event === "error") throw new Problem(data);
       if (event === "done") return show(() => renderAnswer(conversation, sent, { ...data, content: data.answer }));
       text += data.text;
-      show(() => [renderText(text), data.step && renderStep(data.step)], true);
+      show(() => [renderUnfinishedText(text), data.step && renderStep(data.step)], true);
     }
     throw new Problem({ detail: "The answer was interrupted." });
   } catch (error) {
