@@ -128,6 +128,13 @@ class Twin:
         (shown,) = await self._dependencies.journal.hide_withdrawn([stored])
         return shown.narrow(MessageAnswered).event.answer
 
+    async def stop_replies(self, session_id: str) -> None:
+        """Stop writing the replies to the person's own unanswered messages in a session."""
+        await self.memory.refresh()
+        for message in select(self._fold.state.unanswered.values(), MessageSent):
+            if message.event.session_id == session_id and message.event.sender == self.person:
+                self._chat.stop(message)
+
     def _find_oldest_unanswered(self, session_id: str, sender: str) -> StoredEvent[MessageSent]:
         """Return the sender's first message in a session that has no answer yet. There must be one."""
         unanswered = select(self._fold.state.unanswered.values(), MessageSent)

@@ -1,11 +1,14 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
+import asyncio
 import logging
+from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
+from uuid import UUID
 
 from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
@@ -64,6 +67,7 @@ _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _SEARCH_CONTEXT = 2  # earlier messages that the writer of searches sees
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
 _PRECAUTION = "To be safe, I have made your previous message private"
+_STOPPED = "You stopped this answer, so I may not have done what you asked."
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
 
@@ -124,6 +128,11 @@ class TwinChat:
         self._dependencies = dependencies
         self._memory = memory
         self._retrieval = memory.retrieval
+        self._stops: defaultdict[UUID, asyncio.Event] = defaultdict(asyncio.Event)  # by the message's event ID
+
+    def stop(self, message: StoredEvent[MessageSent]) -> None:
+        """End the writing of a message's reply, now or when its turn comes. What it states is still recorded."""
+        self._stops[message.id].set()
 
     async def answer(
         self, message: StoredEvent[MessageSent], search: RetrievalRequest
@@ -165,6 +174,7 @@ class TwinChat:
             await self._add_warnings(exchange, stated, was_importing=was_importing)
         if command or reply.kind == "unknown":
             await self._tell_outcome(exchange)
+        self._stops.pop(message.id, None)
         return exchange.answer, exchange.events
 
     async def _gather_evidence(
@@ -218,7 +228,22 @@ class TwinChat:
         if self._dependencies.model is None:  # The offline reply depends on what was recorded.
             exchange.recorded = await self._memory.record_message(message)
         await self._announce(message.event, "Thinking")
-        return await self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink)
+        return await self._write_until_stopped(exchange)
+
+    async def _write_until_stopped(self, exchange: _Exchange) -> Reply:
+        """Return the generator's reply. A stopped one keeps no words, because erasure could not trace their sources."""
+        writing = asyncio.create_task(self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink))
+        stopping = asyncio.create_task(self._stops[exchange.message.id].wait())
+        try:
+            await asyncio.wait({writing, stopping}, return_when=asyncio.FIRST_COMPLETED)
+        finally:
+            writing.cancel()
+            stopping.cancel()
+            await asyncio.wait({writing, stopping})
+
+        if writing.cancelled():
+            return Reply(kind="unanswered", receipts=[Receipt(kind="failure", text=_STOPPED)])
+        return writing.result()
 
     async def _run_button_tool(self, exchange: _Exchange) -> None:
         """If a button sent the message, run the tool that it names and say the result."""

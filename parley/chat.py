@@ -34,7 +34,7 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
 - `command`: the result of a request to forget, to keep private, to share, not to use, to undo, or to choose.
-- `unanswered`: the LLM failed. The receipts say so, and have any search results.
+- `unanswered`: the LLM failed or was stopped. The receipts say so, and have any search results.
 """
 
 Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose"]

@@ -83,6 +83,7 @@ def twin(team: Team) -> None:
     answer = team.visit(
         "chat: about a decision", session_id=word, project=PROJECT, message="What did we decide to eat?"
     )
+    team.visit("stop_answers", session_id=word)
     team.visit("list_turns", session_id=word)
     team.visit("rate_answer", session_id=word, message_id=answer["message_id"], content=4)
     team.visit("chat: a colleague", by=BEN, uid=ANA, message=_write_question(team))

@@ -165,6 +165,17 @@ async def stream_message(services: Services, access: Access, uid: Uid, body: Cha
     return stream_answer(thread, await store_message(thread, body, services), services, access)
 
 
+@route("POST /twin/{uid}/chat/stop", status=204, errors=[404])
+@operation(is_self("uid"))
+async def stop_answers(services: Services, access: Access, uid: Uid, session_id: SessionId = "default") -> None:
+    """Stop the answers that your twin is writing in a session, if any.
+
+    Each ends as `unanswered`. Your twin still learns from your messages, and finishes a command that it has begun.
+    """
+    await services.adapters.registry.get_person(uid)
+    await services.twin(uid).call(Twin.stop_replies, session_id)
+
+
 async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
     """Return as whom, and in which session, the caller writes to `uid`'s twin.
 

@@ -1,7 +1,7 @@
 // The chat view: messages in the order in which they were written, each followed by its streamed answer.
 
 import { sendOnEnter } from "../conversation/conversation.js";
-import { Problem, get, path, streamEvents } from "../lib/api.js";
+import { Problem, get, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
@@ -53,8 +53,12 @@ export async function chatView({ me, id, signal }) {
 
   /** @type {RunTool} */
   const runTool = (label, name, values = {}) => send(label, name && { name, arguments: values });
+  const stop = async () => {
+    await lastDelivery;
+    await post("/twin/{uid}/chat/stop", { uid: me.uid, session_id: conversation.session });
+  };
   const isInterview = id === "interview";
-  const composer = h(".composer", scroller.button, renderTools(me, Boolean(model), runTool), renderBox(send));
+  const composer = h(".composer", scroller.button, renderTools(me, Boolean(model), runTool), renderBox(send, stop));
   fill(element, greeting, isInterview && renderInterviewHint(), log, composer);
   if (isInterview && !turns.length) send(INTERVIEW);
   requestAnimationFrame(() => {
@@ -95,8 +99,11 @@ const renderGreeting = (me) =>
 const renderInterviewHint = () =>
   h("p.lead", "Stop whenever you like. Then ", h("a", { href: "#/profile" }, "check what your twin has learned"), ".");
 
-/** @param {Conversation["send"]} send */
-function renderBox(send) {
+/**
+ * While an answer is being written and the box is empty, the style sheet shows Stop in place of Send.
+ * @param {Conversation["send"]} send @param {Action} stop
+ */
+function renderBox(send, stop) {
   const box = h("textarea", {
     rows: 1,
     maxlength: 8000,
@@ -111,7 +118,7 @@ function renderBox(send) {
     box.focus({ preventScroll: true });
     if (message) send(message);
   };
-  return form(submit, box, h("button.primary", "Send"));
+  return form(submit, box, h("button.primary", "Send"), button("Stop", stop, { class: "stop" }));
 }
 
 /**

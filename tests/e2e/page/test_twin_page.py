@@ -1,6 +1,7 @@
 """The twin's one page in a real browser: starting, confirming and correcting."""
 
 from pathlib import Path
+from threading import Event
 
 from playwright.sync_api import expect
 
@@ -153,4 +154,30 @@ def test_one_tap_starts_the_interview(server: RunningServer, client: ApiClient, 
             tab.expect_text(QUESTION)
             assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
         finally:
+            client.http.patch("/settings", json={"llm": None}).raise_for_status()
+
+
+def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("stan-page")
+    may_go_on = Event()
+
+    def ramble(request: Request) -> ChatReply:
+        if request.schema_name or "Interview me" in request.prompt:
+            return interview(request)
+        return ChatReply("A **long** story.\n\n" + "It goes on. " * 40, words_per_piece=60, hold=may_go_on)
+
+    with ModelEndpoint(ramble) as endpoint:
+        client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}).raise_for_status()
+        try:
+            tab.open_as(uid, f"{server.url}/#/chat")
+            tab.type("Message", "Tell me a story")
+            tab.press("Send")
+            expect(tab.page.locator(".answer strong")).to_have_text("long")
+            tab.check_layout("chat-streaming")
+            tab.press("Stop")
+            tab.expect_text("You stopped this answer")
+            tab.check_layout("chat-stopped")
+            expect(tab.send_message("Interview me")).to_contain_text(QUESTION)
+        finally:
+            may_go_on.set()
             client.http.patch("/settings", json={"llm": None}).raise_for_status()
