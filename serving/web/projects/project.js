@@ -2,7 +2,7 @@
 
 import { Problem, get, path, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { formatTime, joinParts } from "../lib/format.js";
+import { formatMoment, joinParts } from "../lib/format.js";
 import { renderFaces } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, form } from "../lib/widgets.js";
@@ -119,7 +119,7 @@ const renderWaiting = (rooms) =>
 function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }) {
   const facts = joinParts(
     needs === "vote" ? describeTurnout(turnout) : "There is a question for you",
-    closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
+    closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
   const about = h("div", h("h3", { dir: "auto" }, title), h("small", facts));
   return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, h("span.button.primary", "Answer")));

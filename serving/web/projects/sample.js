@@ -66,8 +66,9 @@ function openChat(me, project, { uid, name, question }) {
   const box = input("message", { required: true, maxlength: 8000, value: question });
   const send = async () => {
     const body = { message: box.value, asker: me.uid, project, session_id };
-    const { answer } = await post("/twin/{uid}/chat", { uid, stream: false, body });
-    log.append(h("p", { dir: "auto" }, h("b", body.message)), renderMarkdown(answer));
+    const { answer, receipts } = await post("/twin/{uid}/chat", { uid, stream: false, body });
+    const words = [answer, ...receipts.map(({ text }) => text)].join("\n\n"); // Only a receipt tells of a failure.
+    log.append(h("p", { dir: "auto" }, h("b", body.message)), renderMarkdown(words));
     box.value = "";
     await waitForMarkdown(log);
     box.scrollIntoView({ block: "nearest" });
