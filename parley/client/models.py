@@ -905,7 +905,7 @@ class Inbox(Model):
     """A page of notifications, newest first."""
 
     unread: int
-    """In the whole inbox. 100 means that many or more."""
+    """How many rooms and projects have news, among up to 100 unread notifications."""
     notifications: list[NotificationOut]
 
 
@@ -965,6 +965,8 @@ class InvitationOut(Model):
     question: str | None = None
     timezone: str | None = None
     turnout: parley.rooms.outcomes.Turnout | None = None
+    is_debate_pending: bool = False
+    """A debate with an LLM is running or about to start."""
     secret: bool = False
     notice: str = ""
     """Who will see the vote. Show it with the ballot."""
@@ -1341,11 +1343,12 @@ class NotifiedProposal(Model):
     """What leads in a room that waits for the reader. It is never mailed.
 
     Attributes:     option: The ID with which to agree.     details: What to read before agreeing: the decision
-    in full, and its open points.
+    in full, and its open points.     is_debate_pending: The twins are debating again, or are about to.
     """
 
     option: str
     details: list[str]
+    is_debate_pending: bool
 
 
 class Offer(Model):
@@ -1435,9 +1438,12 @@ class OwnBallot(Model):
 
 
 class OwnPart(Model):
-    """The reader's position and confidential note. What is not posted goes only to the mediator."""
+    """The reader's position and confidential note. What is not posted goes only to the mediator.
 
-    mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    Attributes:     mode: How their twin took part in its latest debate. None before its first.
+    """
+
+    mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None
     position: PublicMessage | None
     is_posted: bool
     note: str
@@ -2296,6 +2302,8 @@ class RoomProgress(Model):
     """A twin was still reading at the last count. No room waits for a long history."""
     next_pass_at: datetime | None = None
     """When the twins will debate the new comments."""
+    is_debate_pending: bool = False
+    """A debate with an LLM is running or about to start."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None

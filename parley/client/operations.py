@@ -960,6 +960,14 @@ class Operations:
         same answer.
         """
 
+    @operation("POST", "/twin/{uid}/chat/stop", query=["session_id"])
+    def stop_answers(self, uid: str, *, session_id: str = NOT_GIVEN) -> None:
+        """Stop the answers that your twin is writing in a session, if any.
+
+        Each ends as `unanswered`. Your twin still learns from your messages, and finishes a command that it has
+        begun.
+        """
+
     @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
     def list_memories(
         self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN

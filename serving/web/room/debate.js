@@ -16,7 +16,10 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
   const { log, composer, show } = createConversation({
     noun: "comment",
     notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it. It is not a vote.`,
-    post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).then(onComment).finally(announceChange),
+    post: (body) =>
+      post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } })
+        .then(onComment)
+        .finally(announceChange),
     renderActions: (message) =>
       message.is_yours ? renderWithdrawal(id, message) : may_manage && renderHiding(id, message),
   });
@@ -24,7 +27,16 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
   const note = h("small");
   const nextPass = actions();
   const step = h("p.step", { role: "status" });
-  const element = h("section.stack.debate", h("h2", "Conversation"), log, belowMessages, step, note, composer, nextPass);
+  const element = h(
+    "section.stack.debate",
+    h("h2", "Conversation"),
+    log,
+    belowMessages,
+    step,
+    note,
+    composer,
+    nextPass,
+  );
   /** @param {Room} state */
   const update = (state) => {
     const { conversation, status } = state;

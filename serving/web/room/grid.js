@@ -36,7 +36,11 @@ export function renderGrid(state) {
       { role: "region", "aria-label": "Votes", tabindex: 0 },
       h("table", h("thead", h("tr", heads)), h("tbody", rows.map(renderRow))),
     ),
-    h("small", hasGaps ? "A dash leaves it to that person’s twin, whose ballot is not shown." : "Twins’ ballots are not shown.", rows.some((row) => row.if_need_be) && " (✓) means “if need be”."),
+    h(
+      "small",
+      hasGaps ? "A dash leaves it to that person’s twin, whose ballot is not shown." : "Twins’ ballots are not shown.",
+      rows.some((row) => row.if_need_be) && " (✓) means “if need be”.",
+    ),
   );
 }
 
@@ -74,6 +78,10 @@ function describeCounts(row) {
 /** @param {Api.GridCell} cell */
 function renderCell(cell) {
   if (cell && !cell.answer) return h("td", h("small", `${formatNumber(cell.score)} of 5`));
-  const { label = "Left to their twin", symbol = "–", tone } = ANSWERS.find(({ value }) => value === cell?.answer) ?? {};
+  const {
+    label = "Left to their twin",
+    symbol = "–",
+    tone,
+  } = ANSWERS.find(({ value }) => value === cell?.answer) ?? {};
   return h("td", h("span", { class: tone, role: "img", "aria-label": label, title: label }, symbol));
 }
