@@ -10,6 +10,7 @@ import { markRead } from "../notifications/inbox.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
 import { askQuestion, questionField } from "../question/ask.js";
 import { describeTurnout } from "../room/status.js";
+import { renderTeachingOffer } from "../twin/profile.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
 import { createDecisions } from "./decisions.js";
@@ -77,7 +78,8 @@ export async function projectView(context) {
     watching.abort();
     await Promise.allSettled([polling]);
   };
-  return h(".project.stack", heading, waiting, guide, asking.element, renderChoiceOffer(me, id), tabs.element);
+  const offers = [!isSample(id) && renderTeachingOffer(me), renderChoiceOffer(me, id)];
+  return h(".project.stack", heading, waiting, guide, asking.element, offers, tabs.element);
 }
 
 /** @param {Session} me @param {string} id */

@@ -25,14 +25,7 @@ export async function profileView({ me, id, signal }) {
   let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.
   const load = async () => {
     const profile = await get("/twin/{uid}/profile", { uid: me.uid });
-    const { documents, busy_times } = profile.stats;
-    const isEmpty = !(
-      profile.entries.length +
-      profile.questions.length +
-      profile.summary.account.length +
-      documents +
-      busy_times
-    );
+    const isEmpty = knowsNothing(profile);
     start.hidden = !isEmpty || Boolean(id);
     sources.element.hidden = !start.hidden;
     for (const part of [known, reports]) part.hidden = isEmpty;
@@ -61,6 +54,28 @@ export async function profileView({ me, id, signal }) {
   );
   if (id) requestAnimationFrame(() => sources.element.scrollIntoView());
   return h(".twin.stack", h("h1", "Your twin"), renderNotices(me), start, known, sources.element, reports);
+}
+
+/** @param {Api.ProfileOut} profile */
+const knowsNothing = ({ entries, questions, summary, stats }) =>
+  !(entries.length + questions.length + summary.account.length + stats.documents + stats.busy_times);
+
+/**
+ * A card that appears while the reader's twin knows nothing.
+ * @param {Session} me
+ */
+export function renderTeachingOffer({ uid }) {
+  const card = h(
+    ".card.notice.spread",
+    { hidden: true },
+    h("div", h("b", "Your twin knows nothing yet"), h("small", "Tell it your allergies, busy times and tastes.")),
+    h("a.button", { href: "#/profile" }, "Teach it"),
+  );
+  get("/people/{uid}/ingestion", { uid, limit: 0 }).then(async ({ sources }) => {
+    const hasFiles = Object.keys(sources).length > 0; // Then the profile may be large, and is not loaded.
+    card.hidden = hasFiles || !knowsNothing(await get("/twin/{uid}/profile", { uid }));
+  });
+  return card;
 }
 
 /** @param {Session} me @param {Api.ServerOut} server */

@@ -128,6 +128,7 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
     [ana] = client.create_group("home-empty", {"ana": {}})
     tab.open_as(ana, f"{server.url}/#/projects/home-empty")
     expect(tab.page.get_by_role("textbox")).to_have_count(1)
+    tab.expect_text("Your twin knows nothing yet")
     tab.check_layout("home-empty")
 
     tab.press("Lunch: pizza, sushi or curry?")
