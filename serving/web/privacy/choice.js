@@ -3,7 +3,7 @@
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
-import { LISTENERS, UNRELEASED, createReleases, loadReleases, saveReleases } from "./releases.js";
+import { createReleases, loadReleases, renderEffect, saveReleases } from "./releases.js";
 
 /** @typedef {{ id: string, title: string, room?: string }} Place A project, with the `room` that a guest answers for. */
 
@@ -12,13 +12,13 @@ const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It writes your position from the sources that you choose below, and posts it under your name, labelled as your twin’s. It also answers members and planners from them. You can correct or withdraw a position.",
+    "It argues your case and answers the group’s questions, labelled as your twin. You can correct or withdraw its position.",
   ],
   show_me_first: [
     "Show me first",
-    "Until you send your position, only the mediator reads it: the AI that drafts a result. Your twin does not reply.",
+    "Until you send what it wrote, only the mediator reads it: the AI that drafts a result.",
   ],
-  only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes count in its sealed ballot."],
+  only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes still count."],
 };
 
 /**
@@ -31,16 +31,15 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     get("/people/{uid}/projects/{id}/disclosure", address),
     loadReleases(me, room),
   ]);
-  const status = !has_chosen && h("small", `Until you choose, “${MODES[mode][0]}” holds.`);
+  const status = !has_chosen && h("small", `If you skip this, your twin stays on “${MODES[mode][0]}”.`);
   const sources = createReleases(releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
-  const listeners = room ? "Whoever can read this room" : `This project’s ${LISTENERS}`;
   const list = h(
     ".stack",
     h("h3", "What may it speak from?"),
     sources.element,
     room &&
       h("small", "“What you told your twin” also holds in your other rooms of this project, unless you untick it."),
-    h("small", `${listeners} may hear what you allow. Any other source ${UNRELEASED}`),
+    room ? renderEffect("whoever can read this room") : renderEffect(),
   );
   const current = has_chosen ? mode : RECOMMENDED;
   list.hidden = current === "only_vote";
@@ -72,7 +71,7 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     await onSaved();
   };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
-  return form(save, status, modes, list, submitButton(label));
+  return form(save, modes, list, submitButton(label), status);
 }
 
 /** The step after joining a project. @param {ViewContext} context */

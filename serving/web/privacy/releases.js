@@ -12,11 +12,23 @@ import { checkbox, fold, form, openDialog, submitButton, toast } from "../lib/wi
 
 export const WHERE = "Where may your twin speak from this?";
 export const LISTENERS = "members, planners and guests";
-export const UNRELEASED =
-  "still counts in your sealed ballots, and the mediator, an AI, may be told its limits and relevant wishes in confidence, without your reasons.";
-const EFFECT = `There, ${LISTENERS} may hear what your twin learned from it, or from a newer version. Elsewhere it ${UNRELEASED}`;
+const UNRELEASED =
+  "Without a tick, it still counts in your twin’s secret vote. The mediator, the AI that drafts a result, may get your limits and wishes in confidence, without reasons.";
+const HELD_BACK = "Your twin holds back health, money and secrets. It can misjudge, so check under “My twin” what it could say.";
 const PAGE_SIZE = 100;
 const VISIBLE_SOURCES = 5;
+
+/** What ticking a source does. @param {string} listeners */
+export const renderEffect = (listeners = `the project’s ${LISTENERS}`) =>
+  h(
+    ".stack.release-effect",
+    h("small", `With a tick, ${listeners} may hear your views from it. ${HELD_BACK}`),
+    h(
+      "details",
+      h("summary", "What if I do not tick it?"),
+      h("small", `${UNRELEASED} You can choose later. What you have allowed also holds for a file’s newer versions.`),
+    ),
+  );
 
 /**
  * Load all sources, as they stand in the person's projects or in one `room`.
@@ -110,7 +122,7 @@ export function renderReleaseForm(me, releases, projects, onSaved) {
     toast("Saved.");
     await onSaved();
   };
-  return form(save, element, h("small", EFFECT), footer);
+  return form(save, element, renderEffect(), footer);
 }
 
 /**
@@ -145,7 +157,7 @@ export function renderReleaseQuestion({ id, person: uid }, onAnswered) {
       await patch("/people/{uid}/releases/{source}", { uid, source, body: { projects } });
       await onAnswered();
     };
-    fill(body, form(save, element, h("small", EFFECT), submitButton("Save")));
+    fill(body, form(save, element, renderEffect(), submitButton("Save")));
   });
   return body;
 }
@@ -160,6 +172,5 @@ export const renderReleaseField = (projects) =>
     "fieldset",
     h("legend", WHERE),
     projects.map(({ id, title }) => checkbox(title, { name: "release_to", value: id })),
-    h("small", EFFECT),
-    h("small", "You can also choose later. What you allowed for an earlier version of a file still holds."),
+    renderEffect(),
   );
