@@ -3,7 +3,7 @@
 import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { pluralise } from "../lib/format.js";
-import { actions, button, form } from "../lib/widgets.js";
+import { actions, button, field, form } from "../lib/widgets.js";
 import { describeEffort, renderPeriods } from "./estimates.js";
 
 const STAGES = { extraction: "Reading", consolidation: "Comparing with your profile", embedding: "Indexing" };
@@ -15,8 +15,19 @@ export function renderProgress({ progress, files }) {
   if (delay) return h("p", { role: "status" }, delay);
 
   const { stage, tokens_left: tokens, cost_left: cost, seconds_left: seconds, extra_days } = progress;
-  const left = describeEffort({ tokens, cost, seconds, extra_days });
-  return h("small", stage === "journal" ? "Storing" : `${STAGES[stage]}. Still to go: ${left}`);
+  if (stage === "journal") return renderStoring(files);
+  return h("small", `${STAGES[stage]}. Still to go: ${describeEffort({ tokens, cost, seconds, extra_days })}`);
+}
+
+/** @param {Api.FileStatus[]} files */
+function renderStoring(files) {
+  if (files.length === 1) return h("small", "Storing");
+  const begun = files.filter(({ state }) => state !== "queued").length;
+  return field(
+    `Storing: ${begun} of ${pluralise(files.length, "file")}`,
+    h("progress", { max: files.length, value: begun }),
+    "You can leave this page. If there is much for an LLM to read, you then choose here how much.",
+  );
 }
 
 /** @param {Api.UploadStatus} status @param {Action} reload */

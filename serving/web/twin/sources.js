@@ -7,7 +7,6 @@ import {
   button,
   checkbox,
   field,
-  fold,
   input,
   openFormDialog,
   quietButton,
@@ -36,7 +35,11 @@ const STATES = {
 };
 const WITHOUT_LLM =
   "Without an LLM it reads only calendars and plain statements, such as “I am allergic to peanuts”, and searches the rest. Enter your limits in the form.";
+/** @type {Record<string, string>} */
+const BRANDS = { whatsapp: "WhatsApp", linkedin: "LinkedIn", chatgpt: "ChatGPT" };
 const PAGE_SIZE = 10;
+const IDLE_POLL_SECONDS = 10;
+const FILES_PER_POLL_SECOND = 50; // A status lists every file, so a long one is fetched less often.
 const MAX_SEPARATE_FILES = 5;
 const MAX_BATCH_FILES = 200;
 const MAX_BATCH_BYTES = 100 * 1024 * 1024;
@@ -55,7 +58,7 @@ export async function createSources(me, open, onChange, signal) {
   /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
   let limit = PAGE_SIZE;
-  let busy = false;
+  let pollSeconds = IDLE_POLL_SECONDS;
   let reviewed = "";
   /** @type {string} */
   let imported;
@@ -70,7 +73,10 @@ export async function createSources(me, open, onChange, signal) {
   };
   const load = async () => {
     const { uploads, connections, connectors } = await get("/people/{uid}/ingestion", { uid: me.uid, limit });
-    busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
+    const isBusy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
+    const fileCount = uploads.flatMap((upload) => upload.files).length;
+    const busySeconds = Math.min(1 + Math.floor(fileCount / FILES_PER_POLL_SECOND), IDLE_POLL_SECONDS);
+    pollSeconds = isBusy ? busySeconds : IDLE_POLL_SECONDS;
     const state = describeState(uploads, connections);
     redraw(status, state, () => state && tag(state, "fair"));
     redraw(connected, connections, () => connections.map((connection) => renderConnection(me, connection, reload)));
@@ -97,7 +103,7 @@ export async function createSources(me, open, onChange, signal) {
     return connectors;
   };
   const [{ model }, rereading, connectors] = await Promise.all([get("/server"), renderRereading(me, signal), load()]);
-  poll(load, () => (busy ? 1 : 10), signal);
+  poll(load, () => pollSeconds, signal);
   element.append(
     h(
       ".stack",
@@ -229,6 +235,13 @@ function splitBatches(files) {
 const nameFiles = (files) =>
   files.length > 3 ? pluralise(files.length, "file") : formatList(files.map(({ name }) => name));
 
+/** @param {Api.FileStatus[]} files */
+function describeFiles(files) {
+  const failed = files.filter(({ state }) => state === "failed").length;
+  const name = h("b", `${files[0].name} and ${pluralise(files.length - 1, "other file")}`);
+  return [name, " ", failed > 0 && tag(`${failed} not read`, "bad")];
+}
+
 /**
  * An upload with its review. Each part is redrawn alone, so that progress elsewhere does not reset a form.
  * @param {Session} me @param {Api.UploadStatus} status @param {Api.ProjectSummary[]} projects @param {Action} reload
@@ -254,7 +267,10 @@ function createUploadRow(me, { upload_id: id, files }, projects, reload) {
       const { files, done, cost, reading, estimate } = status;
       const unfinishedFirst = files.toSorted((a, b) => Number(a.state === "ingested") - Number(b.state === "ingested"));
       const renderFiles = () => unfinishedFirst.map((file) => renderFile(file, Boolean(estimate)));
-      redraw(header, [files, Boolean(estimate)], () => fold(renderFiles(), 3));
+      redraw(header, [files, Boolean(estimate)], () => {
+        if (files.length <= MAX_SEPARATE_FILES) return h(".stack", renderFiles());
+        return h("details", { id: `files-${id}` }, h("summary", describeFiles(files)), h(".stack", renderFiles()));
+      });
       redraw(progress, status, () => renderProgress(status));
       redraw(controls, [reading, estimate?.periods], () => renderControls(status, reload));
       redraw(usage, cost, () => renderUsage(cost));
@@ -278,7 +294,7 @@ function renderFile({ name, state, needs_answer, source, items, done, since, unt
     "div",
     h(
       ".spread",
-      h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), period))),
+      h("div", h("b", name), h("small", joinParts(BRANDS[source] ?? capitalise(source.replaceAll("_", " ")), period))),
       needs_answer && state === "ingested" ? tag("needs an answer", "fair") : tag(...STATES[shown]),
     ),
     shown === "reading" &&
