@@ -53,7 +53,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.follow("Our projects")
     tab.press("New project")
     tab.type("Title", "Lunch club")
-    tab.press("Save")
+    tab.press("Create")
     source = tab.page.get_by_role("group", name="notes.md")
     expect(source.get_by_role("checkbox")).not_to_be_checked()
     expect(tab.page.get_by_role("group", name="What you told your twin").get_by_role("checkbox")).to_be_checked()

@@ -199,9 +199,10 @@ export function renderDevices(me) {
       ),
     );
   };
+  const ways = me.auth.sends_email ? "a second device or an e-mail address" : "a second device";
   return section(
     "Devices",
-    "You have no password. Add a second device or an e-mail address, so that you can get back in if you sign out or lose this one.",
+    `You have no password. Add ${ways}, so that you can get back in if you sign out or lose this one.`,
     actions(button("Add a device", add), quietButton("Sign out everywhere else", confirmSignOutElsewhere)),
   );
 }

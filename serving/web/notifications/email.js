@@ -88,17 +88,12 @@ const renderSubscription = (me, settings) => [
 /** @param {Session} me */
 export async function renderEmailSettings(me) {
   const { email: settings } = await get("/people/{uid}", { uid: me.uid });
+  if (!settings.available && !settings.address) return null;
   return h(
     ".card.stack",
     h("h2", "E-mail"),
-    !settings.available &&
-      h(
-        "p",
-        "This server does not send e-mail. Its operator can turn that on by setting ",
-        h("code", "PARLEY_SMTP__HOST"),
-        ".",
-      ),
-    settings.address ? renderSubscription(me, settings) : settings.available && renderAddressForm(me, settings),
+    !settings.available && h("p", "This server no longer sends e-mail."),
+    settings.address ? renderSubscription(me, settings) : renderAddressForm(me, settings),
   );
 }
 

@@ -154,6 +154,6 @@ export function editProject(me, { id, title = "", description = "", members = []
           "Separated by commas. Each person finds theirs on their account page.",
         ),
       ),
-    submitButton("Save"),
+    submitButton(isNew ? "Create" : "Save"),
   );
 }

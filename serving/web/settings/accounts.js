@@ -20,7 +20,7 @@ import {
 const PAGE_SIZE = 20;
 const MEGABYTES = { type: "number", min: 0, step: 1 };
 const CREATORS = [
-  ["not_invited", "All except those who came by a link"],
+  ["not_invited", "All but invited people"],
   ["operators", "Only operators"],
   ["everybody", "Everybody"],
 ];
@@ -36,9 +36,10 @@ export async function renderAccounts(me) {
   const search = input("search", { type: "search", maxlength: 200 });
   const load = async () => {
     const accounts = await get("/accounts", { search: search.value, limit: PAGE_SIZE + 1 });
+    const names = new Map(accounts.map(({ uid, name }) => [uid, name]));
     fill(
       list,
-      accounts.slice(0, PAGE_SIZE).map((account) => renderAccount(account, me, load)),
+      accounts.slice(0, PAGE_SIZE).map((account) => renderAccount(account, names, me, load)),
       accounts.length > PAGE_SIZE && h("small", "There are more. Search to find them."),
       accounts.length === 0 && h("small", "No account was found."),
     );
@@ -78,10 +79,12 @@ function renderPolicy(policy) {
   );
 }
 
-/** @param {Api.Account} account @param {Session} me @param {Action} reload */
-function renderAccount(account, me, reload) {
+/** @param {Api.Account} account @param {Map<string, string>} names @param {Session} me @param {Action} reload */
+function renderAccount(account, names, me, reload) {
   const { uid, name, invited_by, stored_bytes } = account;
-  const facts = [uid, `${(stored_bytes / 2 ** 20).toFixed(1)} MB`, invited_by && `invited by ${invited_by}`];
+  const inviter = names.get(invited_by) ?? invited_by;
+  const megabytes = Math.round(stored_bytes / 2 ** 20);
+  const facts = [uid, `${megabytes || "under 1"} MB`, inviter && `invited by ${inviter}`];
   return h(
     ".spread",
     h(

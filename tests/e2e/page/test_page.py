@@ -108,7 +108,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.type("Title", STORY.project.title)
     tab.page.get_by_text("Invite people who have an account").click()
     tab.type("Their IDs", ", ".join(friends))
-    tab.press("Save")
+    tab.press("Create")
     tab.follow("decide later")
     tab.switch_to("Settings")
     tab.expect_text("Invited: ben, chloe and dev")

@@ -30,7 +30,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
         for search in page.get_by_label("Find a person").all():  # if the server has many people
             search.fill(uid.title())
         page.locator(f"[name=member][value={uid}]").check()  # Other tests have namesakes.
-    tab.press("Save")
+    tab.press("Create")
     expect(page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.check_layout("sharing", height=1400)
     told = page.get_by_role("group", name="What you told your twin")
