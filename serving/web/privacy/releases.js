@@ -14,7 +14,8 @@ export const WHERE = "Where may your twin speak from this?";
 export const LISTENERS = "members, planners and guests";
 const UNRELEASED =
   "Without a tick, it still counts in your twin’s secret vote. The mediator, the AI that drafts a result, may get your limits and wishes in confidence, without reasons.";
-const HELD_BACK = "Your twin holds back health, money and secrets. It can misjudge, so check under “My twin” what it could say.";
+const HELD_BACK =
+  "Your twin holds back health, money and secrets. It can misjudge, so check under “My twin” what it could say.";
 const PAGE_SIZE = 100;
 const VISIBLE_SOURCES = 5;
 

@@ -162,13 +162,14 @@ def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: A
     may_go_on = Event()
 
     def ramble(request: Request) -> ChatReply:
-        if request.schema_name or "Interview me" in request.prompt:
+        if request.schema_name or "Tell me a story" not in request.prompt or "Never mind" in request.prompt:
             return interview(request)
         return ChatReply("A **long** story.\n\n" + "It goes on. " * 40, words_per_piece=60, hold=may_go_on)
 
     with ModelEndpoint(ramble) as endpoint:
         client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}).raise_for_status()
         try:
+            client.ask(uid, "Hello")  # A self-hosted model's first answer is not streamed.
             tab.open_as(uid, f"{server.url}/#/chat")
             tab.type("Message", "Tell me a story")
             tab.press("Send")
@@ -177,7 +178,7 @@ def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: A
             tab.press("Stop")
             tab.expect_text("You stopped this answer")
             tab.check_layout("chat-stopped")
-            expect(tab.send_message("Interview me")).to_contain_text(QUESTION)
+            expect(tab.send_message("Never mind")).to_contain_text(QUESTION)
         finally:
             may_go_on.set()
             client.http.patch("/settings", json={"llm": None}).raise_for_status()
