@@ -192,6 +192,7 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: 
         "confirmed": entry.status == "confirmed",
         "superseded": entry.superseded_at is not None and not entry.is_ending,
         "private": entry.private,
+        "audience": request.is_owner and is_detailed and entry.audience,
         "switched off in group decisions": request.is_owner and entry.unused,
     }
     return EvidenceItem(cite_entries([entry])[0], fields)

@@ -271,3 +271,11 @@ async def test_the_writer_of_searches_sees_earlier_messages_unless_forgotten(mon
 
     await send(make_world(model), "I love jazz.", "Forget the jazz.", "What shall I cook?", "And tomorrow?")
     write_searches.assert_awaited_with("What shall I cook?\n\nAnd tomorrow?")
+
+
+async def test_a_twin_knows_who_may_hear_an_entry() -> None:
+    model = ScriptedModel("Only the mediator. [chat] [no statement]")
+    world = make_world(model)
+    await world.upload("ana", "notes.txt", "I am allergic to peanuts.", shared=False)
+    await world.chat("ana", "Will the others learn of my peanut allergy?")
+    assert [item["audience"] for item in read_items(model.prompts[-1]) if "entry" in item] == ["mediator"]
