@@ -32,7 +32,7 @@ further statement.
 private: its sentence is secret or intimate, beyond a bare limit.
 area: {", ".join(get_args(EntryCategory))}.
 more: give what holds for one kind of occasion its `occasion`, and what is temporary its last day as `until` \
-(a week for a wish about an undated event)."""
+(a month for a wish about an undated event)."""
 
 _NAMES = """\
 names: the distinct proper names in the texts, copied exactly, by type: PERSON, NORP, FAC, ORG, GPE, LOC, PRODUCT, \
