@@ -71,6 +71,7 @@ _PENDING: dict[PendingReason, str] = {
     "unused": "Not taken into account: {unused}.",
 }
 _AWAITING_CONSENT = "A proposal is waiting to be confirmed."
+_STILL_READING = "A twin is still reading its person's files or messages."
 _VOTES = {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be.", "no": "{} voted against {}."}
 _LIKES = {"for": ("{} likes it", "{} like it"), "against": ("{} dislikes it", "{} dislike it")}
 """How one person, and several, are said to take a side. It stays true if a question about what to drop was misread."""
@@ -199,6 +200,11 @@ def _awaits_consent(result: Result) -> bool:
     return result.winner is None and any(question.issue == MEDIATED for question in disputed)
 
 
+def _lacks_majority(asked: RoomQuestion, result: Result) -> bool:
+    """Return whether too few support what was proposed for a question that left its options to the group."""
+    return result.outcome == "none_acceptable" and bool(asked.open_issues)
+
+
 def _write_headline(shown: Visibility) -> str:
     """Return code's headline: the outcome or how the room stands, after any red line that is crossed."""
     history = shown.history
@@ -233,6 +239,8 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     """Return one sentence on what a closed room decided and how firmly, or why it decided nothing."""
     if _awaits_consent(result):
         return f"Nothing is decided yet. {_AWAITING_CONSENT}"
+    if _lacks_majority(asked, result):
+        return "Nothing was decided: no proposal found a majority."
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
     if result.outcome == "no_candidates" and not any(issue.candidates or issue.decides_time for issue in asked.issues):
@@ -263,6 +271,8 @@ def _state_lead(history: RoomHistory, result: Result) -> str:
 
     if _awaits_consent(result):
         lead = _AWAITING_CONSENT
+    elif _lacks_majority(asked, result):
+        lead = "No proposal has a majority yet."
     elif winner is None or result.outcome == "tied":
         lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
     elif _is_refusal(winner, asked):
@@ -282,7 +292,7 @@ def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
     if awaited == "text" and (turnout is None or turnout.is_complete):
         return "Waiting until everybody's files and messages have been read."
 
-    reading = " A twin is still reading its person's files or messages." if result and result.is_reading else ""
+    reading = f" {_STILL_READING}" if result and result.is_reading else ""
     return _describe_turnout(turnout) + reading
 
 
@@ -362,8 +372,10 @@ class _Writer:
         yield fill_phrase(phrases.STILL_OPEN, self.translations)
         if self._sealed.provisional:
             yield fill_phrase(phrases.PROVISIONAL, self.translations)
-        if self._sealed.waiting_for or self._sealed.is_reading:
+        if self._sealed.waiting_for:
             yield _describe_wait(self._sealed.turnout, self._sealed)
+        elif self._sealed.is_reading:
+            yield _STILL_READING
 
     def _name_in(self, phrase: str, people: Iterable[str]) -> str:
         """Return a phrase with these people's names."""
@@ -697,6 +709,8 @@ class _Writer:
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
         if self.headline or _awaits_consent(self._sealed):
             return ""
+        if self._is_open and _lacks_majority(self._asked, self._sealed):
+            return "People's own votes can still carry a proposal. Otherwise, say in a comment what should change."
 
         match self._result.outcome:
             case "no_opinion" | "no_quorum" if not self._is_open:

@@ -260,3 +260,12 @@ async def test_namesakes_are_not_shown_each_others_lines() -> None:
     await room.run()
     asked = (await room.history()).get_config().proposal.replace(names={"ana": "Sam Berg", "ben": "Sam Ito"})
     assert quote_own_part(asked, await read(room), "ana") == ["Sam Berg drives."]
+
+
+async def test_a_proposal_without_a_majority_says_what_people_can_do() -> None:
+    room = Outing(PROPOSAL, issues=[issue("place")], wait_for_people=True)
+    room.ben.rates_proposal = 2
+    room.cara.rates_proposal = 2
+    await room.run()
+    assert (await read(room)).headline.startswith("No proposal has a majority yet.")
+    assert "own votes can still carry" in await room.record()
