@@ -327,7 +327,10 @@ def disputes(
 
 @register
 def large_twins(
-    life: Annotated[list[Path], Option(exists=True, dir_okay=False, help="A life of LifeBench, whose entries are added. Repeatable.")],
+    life: Annotated[
+        list[Path],
+        Option(exists=True, dir_okay=False, help="A life of LifeBench, whose entries are added. Repeatable."),
+    ],
     judge: Annotated[str, Option(help="A model to grade the records.")],
     data: OwnData = None,
     records: Annotated[Path, Option(help="Keeps the life's entries, records and reviews.")] = Path("out/large-twins"),
