@@ -67,14 +67,14 @@ def may_have_topic(proposal: RoomQuestion) -> bool:
 
 
 def _list_unexplained_names(proposal: RoomQuestion) -> list[str]:
-    """Return the options' short labels, except where something is asked for that nobody eats or visits."""
+    """Return the options' short labels, unless their question or category is one that nobody eats or visits."""
     if len(proposal.issues) == 1 and _asks_for_other_thing(proposal.question):
         return []
 
     labels: list[str] = []
     for issue in proposal.issues:
         if not (isinstance(issue, PlanIssue) or _asks_for_other_thing(issue.name)):
-            labels += [option.label for option in _list_options(issue)]
+            labels += [option.label for option in _list_options(issue) if option.attributes.categories != ("other",)]
     return [label for label in labels if not read_label(label).is_prose]
 
 

@@ -81,3 +81,12 @@ def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
 )
 def test_only_what_is_asked_for_rules_out_food_and_places(question: str, may_have: bool) -> None:
     assert may_have_topic(configure(question).proposal) == may_have
+
+
+@pytest.mark.parametrize(("categories", "may_have"), [([], True), (["other"], False), (["other", "food"], True)])
+def test_the_category_that_an_llm_gives_explains_a_name(categories: list[str], may_have: bool) -> None:
+    asked = configure("Zorbo or Quillan?").proposal
+    [issue] = asked.issues
+    attributes = issue.candidates[0].attributes.replace(categories=categories)
+    typed = issue.with_candidates(option.replace(attributes=attributes) for option in issue.candidates)
+    assert may_have_topic(asked.replace(issues=[typed])) == may_have
