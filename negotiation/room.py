@@ -26,7 +26,7 @@ from parley.ports import Learner, Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, Vote
+from parley.rooms.submissions import Agreed, ProfileChanged, Vote
 
 
 async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
@@ -243,8 +243,10 @@ class Room:
         return not any(held.start.is_rewrite or held.has_failed for held in list_passes_of_round(self._history))
 
     def _is_superseded(self) -> bool:
-        """Return whether a submission other than a vote awaits counting.
+        """Return whether a submission awaits counting, without which this count must not be published.
 
-        Votes wait for the next round, because a stream of them must not keep a count from finishing.
+        Votes wait for the next round, because a stream of them must not keep a count from finishing. Where people wait
+        to see what leads, so do changes to a profile, which stream in during an import. No room closes without them.
         """
-        return any(not isinstance(submission, Vote | Agreed) for submission in self._history.list_new_submissions())
+        can_wait = (Vote, Agreed, ProfileChanged) if self._config.wait_for_people else (Vote, Agreed)
+        return any(not isinstance(submission, can_wait) for submission in self._history.list_new_submissions())

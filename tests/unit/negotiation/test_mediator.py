@@ -10,6 +10,8 @@ from negotiation.phrases import CLOSED, PHRASES
 from negotiation.record import build_record
 from negotiation.summary import summarise_room
 from negotiation.visibility import Reader
+from parley.events.room import ResultReached
+from parley.journal import select
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Withdrawal
 from parley.rooms.public import DecisionRecord
@@ -269,3 +271,17 @@ async def test_a_proposal_without_a_majority_says_what_people_can_do() -> None:
     await room.run()
     assert (await read(room)).headline.startswith("No proposal has a majority yet.")
     assert "own votes can still carry" in await room.record()
+
+
+@pytest.mark.parametrize(("waits", "rounds"), [(True, [1, 2]), (False, [2])])
+async def test_a_profile_that_changes_meanwhile_does_not_hide_what_leads(waits: bool, rounds: list[int]) -> None:
+    room = Outing(PROPOSAL, wait_for_people=waits)
+    hold_chat = room.chat
+
+    async def import_meanwhile(*arguments: Any) -> None:
+        await room.submit(ProfileChanged(person="ana"), reopen=False)
+        await hold_chat(*arguments)
+
+    room.chat = import_meanwhile
+    await room.run()
+    assert [stored.event.round for stored in select(await room.events(), ResultReached)] == rounds
