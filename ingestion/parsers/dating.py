@@ -27,10 +27,11 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
     """Return an undated document with the date in its file or folder name, or else that of its last saving.
 
     The latter counts only within a month of its creation. Calendars and tables stay undated. So does an export: its
-    texts are older than the file.
+    texts are older than the file. A date in the name also outranks a plain text's heading that lacks the year.
     """
     is_export = document.source in _EXPORTED_SOURCES or any(item.at for item in document.items)
-    if document.dated or document.calendar or document.is_records or is_export:
+    lacks_year = document.dated and document.text_is_upload and str(document.dated.year) not in document.text
+    if (document.dated and not lacks_year) or document.calendar or document.is_records or is_export:
         return document
 
     zone = ZoneInfo(options.timezone)
@@ -38,7 +39,7 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
     saved = _list_saving_times(document.saved_at, options.now, zone)
     latest = max(saved, default=options.now).astimezone(zone).date()
 
-    dated = _find_name_date(path.stem, latest)
+    dated = _find_name_date(path.stem, latest) or document.dated
     if dated is None and any(item.kind != "page" for item in document.items):  # Zoom dates a meeting's folder.
         dated = _find_name_date(path.parent.name, latest)
     if dated is None and saved and max(saved) - min(saved) <= _MAX_WRITING_TIME:

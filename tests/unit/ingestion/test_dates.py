@@ -35,6 +35,11 @@ def extract(text: str, written_at: datetime | None = None) -> Extraction:
     return OfflineExtractor().extract_sync([source], ANA)
 
 
+@pytest.mark.parametrize(("heading", "day"), [("March 14th repairs", DAY), ("14 March 2022", "2022-03-14")])
+def test_a_name_supplies_the_year_that_a_heading_lacks(heading: str, day: str) -> None:
+    assert find_day(f"{DAY} notes.md", f"# {heading}\n\nI love golf.".encode()) == day
+
+
 def test_recording_date() -> None:
     extraction = OfflineExtractor().extract_sync([read_reply(RECORDING.name, RECORDING.read_bytes())], ANA)
     learned = "; ".join(statement.statement.value.describe(ANA.timezone) for statement in extraction.statements)
