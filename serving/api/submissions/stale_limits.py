@@ -8,7 +8,7 @@ from parley.profile.entries import Change
 from parley.rooms.outcomes import Question
 from serving.services import Services
 
-STALE_NOTICE = "You wrote that over a year ago. “Yes” ends what is quoted here for good, and “no” confirms it."
+STALE_NOTICE = "You wrote that over a year ago. If you say yes, your twin drops it for good. If you say no, it stays."
 
 _CHANGES: dict[str, Change] = {YES: "not_any_more", NO: "confirm"}
 
