@@ -17,6 +17,7 @@ the decision meets those.
 - open_points: think through carrying it out. Name the practical gaps, what must still be confirmed, and a fallback if \
 a workable one exists. Nobody else checks the `unchecked_requirements`: meet them, or say here which may not be met.
 - next_steps: a few suggestions, each as "Owner, by date: action". Include telling those whom it affects.
+The members vote on this text, and it then stands as their record, so their own agreement is no open point or step.
 Each line is short, makes one point and stands alone. Explain a name or term where it first appears. Say each thing \
 once, and leave a section empty rather than pad it.
 
