@@ -48,7 +48,8 @@ def select_questions(
     found: list[Question] = []
     limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
-        found += _ask_unknowns(inputs, ending.winner, submissions)
+        if not (ending.winner.wording and config.wait_for_people):  # Agree or Object asks the same.
+            found += _ask_unknowns(inputs, ending.winner, submissions)
         if not ending.winner.wording:
             found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:

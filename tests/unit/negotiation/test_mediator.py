@@ -285,3 +285,11 @@ async def test_a_profile_that_changes_meanwhile_does_not_hide_what_leads(waits: 
     room.chat = import_meanwhile
     await room.run()
     assert [stored.event.round for stored in select(await room.events(), ResultReached)] == rounds
+
+
+async def test_nobody_is_asked_about_a_part_of_the_proposal_that_awaits_their_agreement() -> None:
+    room = Outing(PROPOSAL | {"proposal": [{"label": "hill"}]}, wait_for_people=True)
+    room.ana.unsure_of = frozenset({"hill"})
+    result = await room.run()
+    assert result.winner.wording
+    assert not result.questions
