@@ -22,7 +22,8 @@ You represent one `person` in a group decision. Write their position on the `que
 first person, in the language of the question, in at most 200 words. The decision is written from the positions, so \
 what you omit is lost. As far as the entries show it, say what they want most and why, what they could accept and on \
 what terms, what not, what they offer, and the facts that the group should know, with their source. Keep a need apart \
-from a mere liking. Use only the `entries` that bear on the question; a later one outranks an earlier one. Keep their \
+from a mere liking. Use only the `entries` that bear on the question: a general taste or hobby does so only if it \
+speaks for or against an answer. A later entry outranks an earlier one. Keep their \
 figures, conditions and strength of feeling. Add nothing: no view, offer, fallback or concession that the entries \
 lack, and no remark on what they do not cover. If none bears on the question, leave the text empty. List every entry \
 that you `used`, however slightly. List as `reserve` any other entry with a fact or an offer that would answer a need \
