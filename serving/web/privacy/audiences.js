@@ -4,13 +4,17 @@ import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
 import { createGroupedList } from "../lib/grouped-list.js";
-import { select, toast } from "../lib/widgets.js";
+import { select, tag, toast } from "../lib/widgets.js";
 
 export const AUDIENCES = [
   ["group", "Allowed projects"],
   ["mediator", "Only the mediator"],
   ["self", "Only my twin"],
 ];
+
+/** Mark an entry that no project may hear. @param {Api.ProfileEntryOut} entry */
+export const renderPrivacyTag = ({ audience }) =>
+  audience !== "group" && tag(audience === "mediator" ? "Only the mediator" : "Never said", "good");
 
 const HARD_LIMITS = "Hard limits";
 
@@ -25,6 +29,11 @@ const LISTS = {
     "Only the mediator may hear",
     "The mediator is the AI that drafts a result. It gets only these words, in confidence.",
     "Search what the mediator may hear",
+  ],
+  self: [
+    "Only your twin knows",
+    "It says these to nobody. They count in its secret vote, and in your own chat.",
+    "Search what only your twin knows",
   ],
 };
 
@@ -57,6 +66,12 @@ export function renderWording(me, { id, text }, audience, reload) {
   return h(".spread.audience", h("span", text), choice);
 }
 
+/** @param {Api.ProfileEntryOut[]} entries */
+const listKept = (entries) =>
+  entries
+    .filter(({ audience, value, superseded, unused }) => audience === "self" && value && !superseded && !unused)
+    .map(({ id, wording }) => ({ id, text: wording }));
+
 /**
  * What an audience may hear, by category and with hard limits first. Return the folded `element`, and `show(profile)`.
  * @param {Session} me @param {keyof typeof LISTS} audience @param {Action} reload
@@ -70,7 +85,9 @@ export function createWordings(me, audience, reload) {
   const element = h("details", summary, h(".stack", h("small", explanation), list.element));
 
   /** @param {Api.ProfileOut} profile */
-  const show = ({ entries, categories, [audience]: wordings }) => {
+  const show = (profile) => {
+    const { entries, categories } = profile;
+    const wordings = audience === "self" ? listKept(entries) : profile[audience];
     const byId = new Map(entries.map((entry) => [entry.id, entry]));
     const rows = wordings.map((wording) => {
       const { hard, category } = byId.get(wording.id);

@@ -25,17 +25,19 @@ export async function createSharing(me, reload) {
   const nothing = h("small", "Nothing yet. Your entries still count in your twin’s sealed ballots.");
   const group = createWordings(me, "group", reload);
   const mediator = createWordings(me, "mediator", reload);
+  const kept = createWordings(me, "self", reload);
   /** @param {Api.ProfileOut} profile */
   const show = (profile) => {
     nothing.hidden = profile.group.length > 0;
     group.show(profile);
     mediator.show(profile);
+    kept.show(profile);
   };
   const modes = renderModes(me, [...memberships, ...seats], reload);
   const element = h(
     ".card.stack",
     h("h2", "What your twin could say"),
-    h(".stack.spoken", nothing, group.element, mediator.element),
+    h(".stack.spoken", nothing, group.element, mediator.element, kept.element),
     h("h3", "How your twin speaks for you"),
     modes.length
       ? fold(modes, VISIBLE_PROJECTS, "more-modes", "ul.lines")

@@ -4,6 +4,7 @@ import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
+import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
 import { renderQuote } from "./evidence.js";
 
@@ -12,8 +13,8 @@ export function renderReview(me, review, projects, reload) {
   const { authorship, learned, totals, ended, replacements, skipped, failed } = review;
   /** @param {Api.ProfileEntryOut} entry */
   const renderEntry = (entry) => {
-    const until = entry.valid_until && ` (until ${formatDate(entry.valid_until)})`;
-    return h("div", h("p", entry.description, until), renderQuote(me, entry.evidence));
+    const until = entry.valid_until && h("small", ` until ${formatDate(entry.valid_until)}`);
+    return h("div", h("p", entry.description, until, " ", renderPrivacyTag(entry)), renderQuote(me, entry.evidence));
   };
   const questions = [
     ...authorship
@@ -33,8 +34,8 @@ export function renderReview(me, review, projects, reload) {
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
-    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
+    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", versions),
     renderPart("Skipped", renderLines(skipped)),

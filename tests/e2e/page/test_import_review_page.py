@@ -21,6 +21,7 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     tab.check_layout("import-question")
     tab.press("That is me")
     limits = tab.page.get_by_role("group", name="Limits", exact=True)
+    expect(limits).to_contain_text("Only the mediator")
     expect(limits).to_contain_text("I am allergic to peanuts.")
     tab.press("That is not me")
     tab.page.get_by_label("Skipper").check()
