@@ -58,8 +58,8 @@ export async function chatView({ me, id, signal }) {
     await post("/twin/{uid}/chat/stop", { uid: me.uid, session_id: conversation.session });
   };
   const isInterview = id === "interview";
-  const composer = h(".composer", scroller.button, renderTools(me, Boolean(model), runTool), renderBox(send, stop));
-  fill(element, greeting, isInterview && renderInterviewHint(), log, composer);
+  const composer = h(".composer", scroller.button, renderBox(send, stop));
+  fill(element, greeting, isInterview && renderInterviewHint(), log, renderTools(me, Boolean(model), runTool), composer);
   if (isInterview && !turns.length) send(INTERVIEW);
   requestAnimationFrame(() => {
     if (turns.length) scroller.jumpToEnd();

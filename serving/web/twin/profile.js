@@ -26,15 +26,15 @@ export async function profileView({ me, id, signal }) {
   const load = async () => {
     const profile = await get("/twin/{uid}/profile", { uid: me.uid });
     const isEmpty = knowsNothing(profile);
+    awaitsLlm = Boolean(server.model) && profile.summary.account.some(({ origin }) => origin === "entries");
     start.hidden = !isEmpty || Boolean(id);
     sources.element.hidden = !start.hidden;
     for (const part of [known, reports]) part.hidden = isEmpty;
     redraw(start, start.hidden, () => !start.hidden && renderStart(me, server));
-    redraw(summary, [profile.summary, profile.entries, profile.questions], () => renderSummary(me, profile, reload));
+    redraw(summary, [profile.summary, profile.entries, profile.questions], () => renderSummary(me, profile, awaitsLlm, reload));
     redraw(accuracy, profile, () => renderAccuracy(profile));
     sharing.show(profile);
     entries.show(profile);
-    awaitsLlm = Boolean(server.model) && profile.summary.account.some(({ origin }) => origin === "entries");
   };
   /** @type {Action} */
   const reload = () => Promise.all([load(), sources.refresh()]);

@@ -16,7 +16,8 @@ export function renderProgress({ progress, files }) {
 
   const { stage, tokens_left: tokens, cost_left: cost, seconds_left: seconds, extra_days } = progress;
   if (stage === "journal") return renderStoring(files);
-  return h("small", `${STAGES[stage]}. Still to go: ${describeEffort({ tokens, cost, seconds, extra_days })}`);
+  const left = describeEffort({ tokens: cost ? tokens : 0, cost, seconds, extra_days }); // Tokens only explain a price.
+  return h("small", `${STAGES[stage]}. Still to go: ${left}`);
 }
 
 /** @param {Api.FileStatus[]} files */

@@ -7,8 +7,8 @@ import { renderQuestion, showConflicts } from "../notifications/questions.js";
 import { correctEntries, renderEntry, renderLine } from "./entries.js";
 import { renderQuotes } from "./evidence.js";
 
-/** @param {Session} me @param {Api.ProfileOut} profile @param {Action} reload */
-export function renderSummary(me, { summary, entries, questions }, reload) {
+/** @param {Session} me @param {Api.ProfileOut} profile @param {boolean} awaitsLlm @param {Action} reload */
+export function renderSummary(me, { summary, entries, questions }, awaitsLlm, reload) {
   const { limits, account, unconfirmed } = summary;
   /** @param {string} id */
   const find = (id) => entries.find((entry) => entry.id === id);
@@ -56,6 +56,7 @@ export function renderSummary(me, { summary, entries, questions }, reload) {
           "small",
           "Nothing yet. In the chat, tell your twin plain things such as “I love jazz” or “I am good at welding”.",
         ),
+    awaitsLlm && h("small", "This is a first sketch. Your twin will write a fuller one from what it learns."),
     unconfirmed.length > 0 && [
       actions(button("Yes, that’s me", confirm, { class: "primary" })),
       h(
