@@ -359,6 +359,16 @@ WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT %(limit)s OF
 SELECT u.id FROM upload u, LATERAL (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) f WHERE u.person = %(person)s
 ORDER BY u.uploaded_at DESC, f.number DESC LIMIT %(limit)s OFFSET %(offset)s;
 
+-- name: list_unread_uploads
+SELECT latest.id, (SELECT name FROM upload_file WHERE upload = latest.id ORDER BY place LIMIT 1)
+FROM (SELECT * FROM upload WHERE person = %(person)s ORDER BY uploaded_at DESC LIMIT %(limit)s OFFSET %(offset)s) latest
+WHERE project IS NULL AND connection IS NULL AND (
+    SELECT true FROM upload_file f
+    WHERE upload = latest.id AND (state IN ('queued', 'reading') OR (
+        SELECT true FROM text_queue q
+        WHERE q.person = %(person)s AND q.state IN ('waiting', 'paused') AND q.sha256 = f.sha256 LIMIT 1))
+    LIMIT 1);
+
 -- The files of a person's latest uploads that have unclear authors or a link to another file, as `FileStatus`, oldest first.
 -- name: doubtful_files
 SELECT found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'), name, sha256, state,

@@ -35,6 +35,10 @@ class Listings:
         """List the IDs of a person's uploads, newest first."""
         return [id for (id,) in await self._postgres.fetch_all("list_uploads", person=person, **self._window)]
 
+    async def list_unread_uploads(self, person: str) -> dict[str, str]:
+        """Return those of a page of uploads that are private and not wholly read: a file's name, by upload ID."""
+        return dict(await self._postgres.fetch_all("list_unread_uploads", person=person, **self._window))
+
 
 async def list_invitees(postgres: Postgres, project: str) -> list[str]:
     """List the IDs of the people with an open invitation to a project, sorted."""

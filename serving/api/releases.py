@@ -9,6 +9,7 @@ from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
 from negotiation.seats import require_speaker
 from negotiation.visibility import Reader
+from memory.journal.listings import Listings
 from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address
@@ -22,6 +23,8 @@ from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self
 from serving.services import Services
+
+_LATEST_UPLOADS = 5
 
 MAX_PROJECTS = 200
 RELEASE_TO = "The projects in which your twin may speak from it. Elsewhere it only votes and informs the mediator."
@@ -63,7 +66,7 @@ async def list_releases(
     noted = view.own.list_noted_entries()
     releases = await services.twin(uid).call(ProfileEditor.list_room_releases, view.config.proposal, noted)
     releases.sort(key=lambda release: not release.is_relevant)
-    return _name_connections(releases[offset : offset + limit], await _list_connections(services, uid))
+    return _name_sources(releases[offset : offset + limit], await _list_connections(services, uid))
 
 
 @route("PATCH /people/{uid}/releases/{source}", status=204, errors=[404, 409])
@@ -147,7 +150,7 @@ async def ask_about_releases(person: str, services: Services) -> list[Question]:
             text=_word_question(release),
             answers=tuple(answers),
         )
-        for release in _name_connections(unanswered, connections)
+        for release in _name_sources(unanswered, connections)
     ]
 
 
@@ -181,10 +184,12 @@ async def _list_answers(services: Services, person: str) -> dict[str, list[str]]
 
 
 async def _load_releases(services: Services, person: str) -> list[SourceRelease]:
-    """List the sources from which a person's twin could say anything, and their other connections."""
+    """List the sources from which a person's twin could say anything, their connections and their unread uploads."""
     connections = await _list_connections(services, person)
-    releases = await services.twin(person).call(ProfileEditor.list_releases, list(connections))
-    return _name_connections(releases, connections)
+    unread = await Listings(services.adapters.postgres, _LATEST_UPLOADS, 0).list_unread_uploads(person)
+    names = connections | {upload: f"The upload with {file} (not fully read yet)" for upload, file in unread.items()}
+    releases = await services.twin(person).call(ProfileEditor.list_releases, list(names))
+    return _name_sources(releases, names)
 
 
 async def _list_connections(services: Services, person: str) -> dict[str, str]:
@@ -193,9 +198,9 @@ async def _list_connections(services: Services, person: str) -> dict[str, str]:
     return {identify_connection(connection.path): connection.name for connection in connections}
 
 
-def _name_connections(releases: Sequence[SourceRelease], connections: dict[str, str]) -> list[SourceRelease]:
-    """Give connections their own names. A twin knows only those of their files."""
-    return [release.replace(name=connections.get(release.source, release.name)) for release in releases]
+def _name_sources(releases: Sequence[SourceRelease], names: dict[str, str]) -> list[SourceRelease]:
+    """Give sources their `names`, by ID. A twin knows only those of the files that it has learned from."""
+    return [release.replace(name=names.get(release.source, release.name)) for release in releases]
 
 
 async def _require_source(services: Services, person: str, source: str) -> None:
