@@ -21,6 +21,9 @@ const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)
  */
 export const formatNames = (names) => formatList(isLong(names) ? [...preview(names), describeRest(names)] : names);
 
+/** Whether a project or a person belongs to a sample, as `is_sample` on the server. @param {string} id */
+export const isSample = (id) => id.startsWith("_sample-");
+
 /** The first few people's initials, side by side. @param {string[]} names */
 export const renderFaces = (names) =>
   h(

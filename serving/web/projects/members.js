@@ -3,7 +3,7 @@
 import { renderInvitationLink } from "../invitations/share.js";
 import { del, patch, path } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
-import { formatNames, withSearch } from "../lib/people.js";
+import { formatNames, withSearch, isSample } from "../lib/people.js";
 import {
   actions,
   button,
@@ -18,7 +18,6 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { editProject, ownsProject } from "./projects.js";
-import { isSample } from "./sample.js";
 
 /** @param {Session} me @param {Api.ProjectDetails} project @param {Action} load */
 export function renderMembers(me, project, load) {

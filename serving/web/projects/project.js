@@ -3,7 +3,7 @@
 import { Problem, get, path, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatMoment, joinParts } from "../lib/format.js";
-import { renderFaces } from "../lib/people.js";
+import { renderFaces, isSample } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, form } from "../lib/widgets.js";
 import { markRead } from "../notifications/inbox.js";
@@ -18,7 +18,7 @@ import { renderInviteButton, renderMembers } from "./members.js";
 import { createMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
 import { ownsProject } from "./projects.js";
-import { isSample, renderSampleGuide } from "./sample.js";
+import { renderSampleGuide } from "./sample.js";
 
 const POLL_SECONDS = 4;
 const LATEST_ROOMS = 20;

@@ -13,10 +13,10 @@ import {
   submitButton,
   tag,
 } from "../lib/widgets.js";
-import { renderFaces, withSearch } from "../lib/people.js";
+import { renderFaces, withSearch, isSample } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 import { listGuestRooms, renderGuestRooms } from "./guest-rooms.js";
-import { isSample, renderSampleOffer } from "./sample.js";
+import { renderSampleOffer } from "./sample.js";
 
 /** @param {Session} me @param {Api.ProjectSummary} project */
 export const ownsProject = (me, { owner }) => me.owner || owner === me.uid;

@@ -3,11 +3,9 @@
 import { del, get, path, post, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
 import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
+import { isSample } from "../lib/people.js";
 import { actions, button, field, form, input, openDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { askQuestion } from "../question/ask.js";
-
-/** Whether a project or a person belongs to a sample, as `is_sample` on the server. @param {string} id */
-export const isSample = (id) => id.startsWith("_sample-");
 
 /** Add a person's sample, or complete it, and go there. @param {string} uid */
 export async function openSample(uid) {

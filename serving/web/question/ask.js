@@ -3,12 +3,12 @@
 import { get, patch, path, post, Problem, put } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { slugify } from "../lib/format.js";
-import { formatNames } from "../lib/people.js";
+import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { isNamed, renderTitle } from "../room/title.js";
 import { createIssueEditor } from "./issues.js";
 import { renderSummary } from "./summary.js";
-import { expectedField, readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
+import { expectedField, guestsCheckbox, readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
 /** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.IssueRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
@@ -76,6 +76,7 @@ export async function askView({ me, id }, earlier) {
       groupLinks,
     );
   const listing = h("div");
+  let reading = new AbortController();
   /** @param {string[]} labels */
   const showOptions = (labels) =>
     fill(
@@ -86,10 +87,11 @@ export async function askView({ me, id }, earlier) {
   const readQuestion = async (data) => {
     const labels = (data.get("options") ?? "").split("\n").filter((line) => line.trim());
     const options = labels.map((label) => ({ label: label.trim() }));
+    reading = new AbortController();
     try {
       await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
     } catch (error) {
-      if (error instanceof Problem && error.code === "LLM_ERROR") showOptions(labels);
+      if (reading.signal.aborted || (error instanceof Problem && error.code === "LLM_ERROR")) showOptions(labels);
       throw error;
     }
   };
@@ -106,7 +108,7 @@ export async function askView({ me, id }, earlier) {
           questionField(text),
           listing,
           submitButton("Continue"),
-          h("small.thinking", "Reading your question…"),
+          h("small.thinking", "Reading your question… ", quietButton("Stop, and list the options myself", () => reading.abort())),
         ),
       ),
       groups.length > 0 &&
@@ -123,7 +125,7 @@ export async function askView({ me, id }, earlier) {
     const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
     const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
-    const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within } });
+    const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within }, signal: reading.signal });
     fill(
       view,
       renderTitle({ title: preview.title, question }),
@@ -172,12 +174,13 @@ function renderPreview(
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
+    const needsLink = sharesLink || data.has("guests");
     /** @type {Api.RoomIn} */
     const request = {
       project,
       title: data.get("title"),
       question,
-      admits_guests: sharesLink,
+      admits_guests: needsLink,
       topics: readTopics(data, understanding.topics),
       ...readTerms(data),
     };
@@ -195,12 +198,13 @@ function renderPreview(
     if (!existing)
       await put("/projects/{id}", { id: project, body: { title: data.get("project_name"), members: [me.uid] } });
     const room = await openRoom(request, understanding, attempt);
-    if (sharesLink) await post("/projects/{id}/links", { id: project, body: { room } });
+    if (needsLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
 
   const size = Object.keys(names).length;
   const expected = expectedField(size > 1 ? size : null);
+  const mayAddGuests = size > 1 && me.may_invite && !earlier && !isSample(project);
   const projectName = input("project_name", { required: true, maxlength: 200, value: projectTitle });
   const fields = h(
     ".stack",
@@ -212,7 +216,7 @@ function renderPreview(
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
   const secrecy = earlier?.config.is_secret ? "Votes are secret." : "Votes are public.";
-  const summary = h(".stack", renderSummary(preview), h("small", recipients, secrecy));
+  const summary = h(".stack", renderSummary(preview), h("small", recipients, secrecy, " It closes within three days."));
   const showFields = () => {
     summary.remove();
     edit.remove();
@@ -229,6 +233,7 @@ function renderPreview(
     summary,
     fields,
     size === 1 && expected,
+    mayAddGuests && guestsCheckbox(expected.querySelector("input")),
     actions(
       h("button.primary", others.length || earlier ? "Ask the group" : "Get the link"),
       quietButton("Change the question", goBack),

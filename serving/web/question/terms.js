@@ -23,6 +23,17 @@ export const expectedField = (value) =>
 /** @param {Fields} data */
 export const readExpected = (data) => Number(data.get("expected")) || null;
 
+/** @param {HTMLInputElement} expected It follows the tick. */
+export function guestsCheckbox(expected) {
+  const hint = h("small", { hidden: true }, "The room waits for one guest. For more, choose Edit. The twins leave out the project’s posts and notes.");
+  /** @param {ControlEvent} event */
+  const onchange = ({ target }) => {
+    hint.hidden = !target.checked;
+    if (expected.value) expected.valueAsNumber += target.checked ? 1 : -1;
+  };
+  return h("div", checkbox("Also invite guests with a link", { name: "guests", onchange }), hint);
+}
+
 /** @param {string} [closesAt] */
 export function deadlineField(closesAt) {
   const clock = closesAt && readClock(closesAt, getViewerZone());

@@ -1,7 +1,6 @@
 // A room's people: who has a seat, who asks for one, and the invitation link.
 
 import { renderInvitationLink } from "../invitations/share.js";
-import { isSample } from "../projects/sample.js";
 import { renderQuestion } from "../notifications/questions.js";
 import { del, get, poll, put } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
@@ -20,7 +19,7 @@ import {
   tag,
   toast,
 } from "../lib/widgets.js";
-import { isLong, withSearch } from "../lib/people.js";
+import { isLong, withSearch, isSample } from "../lib/people.js";
 import { renderAttendance } from "./attendance.js";
 import { announceChange, hasDebate, isActive } from "./status.js";
 
@@ -40,8 +39,9 @@ const takeSeatAway = ({ room_id, me }, uid, discard_vetoes = false) =>
 export function createParticipation(showsLink) {
   const seatOffer = h("div");
   const link = h(".stack");
+  const approval = h("small", "The room has as many people as it expects, so you are asked to let each guest in.");
   const seats = h(".stack");
-  const invitation = createFoldedCard(h("h2", "Invite people"), link);
+  const invitation = createFoldedCard(h("h2", "Invite people"), h(".stack", link, approval));
   const people = createFoldedCard(h("h2", "People"), seats);
   /** @param {Room} state */
   const update = (state) => {
@@ -50,6 +50,7 @@ export function createParticipation(showsLink) {
     const mayInvite = mayAct && state.may_manage && !isSample(state.project);
     const maySit = mayAct && !me.owner && config.open_to_members && !Object.hasOwn(state.names, me.uid);
     invitation.present(mayInvite, status === "open" && showsLink);
+    approval.hidden = !config.expected || participants.length < config.expected;
     people.present(isActive(state), false);
     redraw(seatOffer, maySit, () => maySit && renderSeatOffer(state));
     const warning = warnOfGuests(state);

@@ -27,8 +27,10 @@ import { renderTitle } from "./title.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
-  const href = isParticipant && !is_guest ? path`#/projects/${project}/decisions` : "#/projects";
-  return h("a.kicker.back", { href }, "← All rooms");
+  if (!isParticipant || is_guest) return h("a.kicker.back", { href: "#/projects" }, "← All rooms");
+  const link = h("a.kicker.back", { href: path`#/projects/${project}/decisions` }, "← All rooms");
+  get("/projects/{id}", { id: project }).then(({ title }) => link.append(` of ${title}`));
+  return link;
 }
 
 /**
@@ -37,9 +39,10 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
  */
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
+  const awaitsGuests = first.config.proposal.admits_guests && first.participants.length < first.config.expected;
   const ballot = createOwnBallot(first);
   const shared = createSharedParts(remove, ballot.object);
-  const participation = createParticipation(isAlone);
+  const participation = createParticipation(isAlone || awaitsGuests);
   const own = createPrivateParts(ballot.unfold);
   const nextSteps = createNextSteps();
   const position = createOwnPosition();

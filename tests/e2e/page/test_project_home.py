@@ -135,3 +135,19 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
     expect(tab.page.get_by_role("textbox")).to_have_value("Lunch: pizza, sushi or curry?")
     tab.press("Write a message")
     expect(tab.page.get_by_label("Your message")).to_be_focused()
+
+
+def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    ana, _ = client.create_group("home-guests", {"ana": {}, "ben": {}})
+    tab.open_as(ana, f"{server.url}/#/projects/home-guests")
+    tab.type("What shall we decide?", "Lunch: pizza or sushi?")
+    tab.press("Continue")
+    tab.page.get_by_label("Also invite guests").check()
+    tab.check_layout("preview-guests")
+    tab.press("Ask the group")
+
+    token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
+    assert not client.api.preview_invitation(token=token).needs_approval
+    tab.expect_text("All rooms of Home-Guests")
+    tab.expect_text("Your twin had nothing that it may say")
+    tab.check_layout("room-guests")
