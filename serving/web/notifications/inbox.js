@@ -99,14 +99,14 @@ function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
 }
 
 /**
- * Whether a notification announces one of these questions.
+ * Whether a notification announces one of these questions, or only invites to its room.
  * @param {Api.NotificationOut} notification @param {Api.Question[]} questions
  */
 function announces(notification, questions) {
   /** @param {Api.Question} question */
   const findAnnouncement = ({ kind }) => (ANNOUNCEMENTS.includes(kind) ? kind : "question");
   return questions.some(
-    (question) => question.room === notification.room_id && findAnnouncement(question) === notification.kind,
+    (question) => question.room === notification.room_id && ["invited", findAnnouncement(question)].includes(notification.kind),
   );
 }
 

@@ -66,8 +66,8 @@ export function createBallot(onChange) {
   };
   const findProposalAnswer = () => marked.get(proposal?.id) ?? proposal?.answer;
   const renderProposal = () => {
-    const { id, label, wording } = proposal;
-    const title = `The mediator’s proposal: ${label}`;
+    const { id, wording } = proposal;
+    const title = "The mediator’s proposal";
     return h(
       ".mark-row.mediated",
       { role: "radiogroup", "aria-label": title, oninput: ({ target }) => marked.set(id, target.value) },
@@ -88,7 +88,8 @@ export function createBallot(onChange) {
     /** @param {Api.BallotSection} section */
     const titleOf = (section) => {
       if (section.kind === "assignment") return "Would you take this on?";
-      return shown.length > 1 ? capitalise(section.issue) : "What works for you?";
+      if (shown.length > 1) return capitalise(section.issue);
+      return proposal ? "Or something else?" : "What works for you?";
     };
     /** @param {Api.BallotSection} section */
     const renderSection = (section) => [

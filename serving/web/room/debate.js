@@ -45,7 +45,7 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
     element.hidden = !conversation.length && !mayAsk && !isDebating(state) && (!mayWrite || status === "draft");
     redraw(step, state.progress.text, () => state.progress.text);
     show(conversation, state.participants, mayWrite);
-    redraw(note, [state.next_pass_at, isSilent(state)], () => renderNote(state));
+    redraw(note, [state.next_pass_at, isSilent(state), hadNothingToSay(state)], () => renderNote(state));
     redraw(nextPass, [mayAsk, state.passes_left], () => mayAsk && renderPassRequest(state));
   };
   return { element, belowMessages, update };
@@ -81,9 +81,20 @@ function isSilent({ status, debate, is_debate_pending }) {
 }
 
 /** @param {Room} state */
+function hadNothingToSay({ status, debate, conversation }) {
+  const maySpeak = status === "open" && ["speak_for_me", "show_me_first"].includes(debate?.mode);
+  return maySpeak && !debate.position && !conversation.some(({ is_yours }) => is_yours);
+}
+
+/** @param {Room} state */
 function renderNote(state) {
   return [
     state.next_pass_at && "The twins will debate the new comments in a moment. ",
+    hadNothingToSay(state) && [
+      "Your twin had nothing that it may say on this. Write a comment, or ",
+      h("a", { href: "#/profile" }, "check what it could say"),
+      ".",
+    ],
     isSilent(state) && h("a", { href: path`#/room-sharing/${state.room_id}` }, "Let your twin speak for you"),
   ];
 }

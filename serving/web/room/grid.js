@@ -24,7 +24,7 @@ export function renderGrid(state) {
     return h(
       "tr",
       { class: outcome && "winner" },
-      h("th", { scope: "row" }, describeRow(row, state), totals),
+      h("th", { scope: "row" }, row === whole ? h("b", "The proposal") : describeRow(row, state), totals),
       voters.map((uid) => renderCell(row.votes[uid])),
     );
   };

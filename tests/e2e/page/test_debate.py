@@ -167,12 +167,12 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         with tab.page.expect_request("**/votes/ben") as vote:
             tab.press("Send my answer")
         assert vote.value.post_data_json["proposal_id"] == offered.id
-        expect(tab.page.get_by_role("row", name="first message")).to_contain_text("Leads 1 yes")
+        expect(tab.page.get_by_role("row", name="The proposal")).to_contain_text("Leads 1 yes")
         tab.press("Close the room")
         tab.press("Close it now")
         expect(tab.decision).to_have_text("Decided: Check before the first message.")
         expect(tab.record.get_by_role("list", name="Decision").get_by_role("listitem")).to_have_text(DECISION)
-        expect(tab.page.get_by_role("row", name="Chosen")).to_contain_text(["first message"])
+        expect(tab.page.get_by_role("row", name="Chosen")).to_contain_text(["The proposal"])
         tab.expect_text("Written by the mediator")
         tab.check_layout("mediated")
         tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
