@@ -7,9 +7,9 @@ from pydantic import ConfigDict, Field
 
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
+from memory.journal.listings import Listings
 from negotiation.seats import require_speaker
 from negotiation.visibility import Reader
-from memory.journal.listings import Listings
 from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address

@@ -106,7 +106,8 @@ function announces(notification, questions) {
   /** @param {Api.Question} question */
   const findAnnouncement = ({ kind }) => (ANNOUNCEMENTS.includes(kind) ? kind : "question");
   return questions.some(
-    (question) => question.room === notification.room_id && ["invited", findAnnouncement(question)].includes(notification.kind),
+    (question) =>
+      question.room === notification.room_id && ["invited", findAnnouncement(question)].includes(notification.kind),
   );
 }
 

@@ -8,7 +8,15 @@ import { actions, button, field, form, input, quietButton, submitButton } from "
 import { isNamed, renderTitle } from "../room/title.js";
 import { createIssueEditor } from "./issues.js";
 import { renderSummary } from "./summary.js";
-import { expectedField, guestsCheckbox, readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
+import {
+  expectedField,
+  guestsCheckbox,
+  readParticipants,
+  readTerms,
+  readTopics,
+  renderTerms,
+  renderTopics,
+} from "./terms.js";
 
 /** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.IssueRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
@@ -108,7 +116,11 @@ export async function askView({ me, id }, earlier) {
           questionField(text),
           listing,
           submitButton("Continue"),
-          h("small.thinking", "Reading your question… ", quietButton("Stop, and list the options myself", () => reading.abort())),
+          h(
+            "small.thinking",
+            "Reading your question… ",
+            quietButton("Stop, and list the options myself", () => reading.abort()),
+          ),
         ),
       ),
       groups.length > 0 &&
@@ -125,7 +137,10 @@ export async function askView({ me, id }, earlier) {
     const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
     const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
-    const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within }, signal: reading.signal });
+    const preview = await post("/rooms/preview", {
+      body: { question, issues, ...who, ...within },
+      signal: reading.signal,
+    });
     fill(
       view,
       renderTitle({ title: preview.title, question }),

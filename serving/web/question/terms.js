@@ -25,7 +25,11 @@ export const readExpected = (data) => Number(data.get("expected")) || null;
 
 /** @param {HTMLInputElement} expected It follows the tick. */
 export function guestsCheckbox(expected) {
-  const hint = h("small", { hidden: true }, "The room waits for one guest. For more, choose Edit. The twins leave out the project’s posts and notes.");
+  const hint = h(
+    "small",
+    { hidden: true },
+    "The room waits for one guest. For more, choose Edit. The twins leave out the project’s posts and notes.",
+  );
   /** @param {ControlEvent} event */
   const onchange = ({ target }) => {
     hint.hidden = !target.checked;

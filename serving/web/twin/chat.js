@@ -59,7 +59,14 @@ export async function chatView({ me, id, signal }) {
   };
   const isInterview = id === "interview";
   const composer = h(".composer", scroller.button, renderBox(send, stop));
-  fill(element, greeting, isInterview && renderInterviewHint(), log, renderTools(me, Boolean(model), runTool), composer);
+  fill(
+    element,
+    greeting,
+    isInterview && renderInterviewHint(),
+    log,
+    renderTools(me, Boolean(model), runTool),
+    composer,
+  );
   if (isInterview && !turns.length) send(INTERVIEW);
   requestAnimationFrame(() => {
     if (turns.length) scroller.jumpToEnd();

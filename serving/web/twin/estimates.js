@@ -15,7 +15,13 @@ export function renderPeriods({ model, periods, tokens_left_today }, chosen) {
   const renderPeriod = (period) => {
     const title = period.since ? `Since ${formatDay(period.since, { dateStyle: "long" })}` : "Everything";
     const radio = { type: "radio", name: "since", value: period.since ?? "", checked: period.texts === selected.texts };
-    return h("div", checkbox(h("span", h("b", title), h("small", joinParts(pluralise(period.texts, "text"), describeEffort(period)))), radio));
+    return h(
+      "div",
+      checkbox(
+        h("span", h("b", title), h("small", joinParts(pluralise(period.texts, "text"), describeEffort(period)))),
+        radio,
+      ),
+    );
   };
   return [
     h(

@@ -31,7 +31,9 @@ export async function profileView({ me, id, signal }) {
     sources.element.hidden = !start.hidden;
     for (const part of [known, reports]) part.hidden = isEmpty;
     redraw(start, start.hidden, () => !start.hidden && renderStart(me, server));
-    redraw(summary, [profile.summary, profile.entries, profile.questions], () => renderSummary(me, profile, awaitsLlm, reload));
+    redraw(summary, [profile.summary, profile.entries, profile.questions], () =>
+      renderSummary(me, profile, awaitsLlm, reload),
+    );
     redraw(accuracy, profile, () => renderAccuracy(profile));
     sharing.show(profile);
     entries.show(profile);

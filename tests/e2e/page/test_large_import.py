@@ -58,6 +58,7 @@ def test_the_person_sees_the_cost_and_chooses_a_period(
     tab.page.get_by_label("Choose files").set_input_files(chat)
     tab.expect_text("How much should your twin read?")
     [upload] = client.api.get_ingestion_status(uid).uploads
+    assert upload.upload_id in [release.source for release in client.api.list_releases(uid)]
     client.api.wait_for_upload(upload.upload_id)
     tab.expect_text("tokens, less than US$0.01")
     tab.check_layout("import-estimate")
