@@ -26,6 +26,7 @@ from parley.identity import derive_id
 from parley.iterables import take_turns
 from parley.profile.claims import list_outdated
 from parley.profile.description import join_phrases
+from parley.profile.time import Availability
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Leaning, Opinion, Preference
@@ -166,7 +167,7 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
 
     Code words the account unless an LLM has written one.
     """
-    current = [entry for entry in profile.current if entry.valid_until is None or now < entry.valid_until]
+    current = [entry for entry in profile.current if not _is_over(entry, now)]
     limits = [entry for entry in current if entry.value.is_hard or entry.value.is_soft_limit]
     limits.sort(key=lambda limit: (limit.value.is_hard, limit.is_vital), reverse=True)
 
@@ -193,6 +194,17 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
         account=tuple(account),
         unconfirmed=tuple(unconfirmed),
     )
+
+
+def _is_over(entry: ProfileEntry, now: datetime) -> bool:
+    """Return whether an entry has expired, or is an absence that lies wholly in the past."""
+    if entry.valid_until and entry.valid_until <= now:
+        return True
+    match entry.value:
+        case Availability(state="unavailable", recurrences=(), intervals=intervals):
+            return all(interval.end <= now for interval in intervals)
+        case _:
+            return False
 
 
 def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
