@@ -5,8 +5,26 @@ import { fill, h, redraw } from "../lib/dom.js";
 import { createFoldedCard } from "../lib/widgets.js";
 import { renderEmailForm } from "../notifications/email.js";
 import { isActive } from "./status.js";
+import { isDated } from "./times.js";
 
-/** Return the `element`, the card for an `email` address, and `update(state)`, which keeps a half-typed address. */
+/**
+ * Whether an allergy, a busy time or a budget could bear on a room.
+ * @param {Room} state
+ */
+function touchesLimits({ understanding, issues }) {
+  const options = issues.flatMap(({ candidates }) => candidates);
+  if (understanding.topics.length || issues.some(({ kind }) => !["choice", "subset"].includes(kind))) return true;
+  return options.some((option) => isDated(option) || option.attributes.prices.length > 0);
+}
+
+/**
+ * Whether to ask for limits before anything else. A guest's twin starts without knowing any.
+ * @param {Room} state
+ */
+export const needsLimitsFirst = ({ is_guest, isParticipant, status, understanding }) =>
+  is_guest && isParticipant && status === "open" && understanding.topics.includes("food");
+
+/** Return the `element`, the offer of `limits`, the `email` card, and `update(state)`, which keeps a half-typed address. */
 export function createNextSteps() {
   const limits = h("p.limits-offer");
   const offer = h("h2");
@@ -20,16 +38,18 @@ export function createNextSteps() {
     const { me, room_id, status, winner, response, config } = state;
     const isDecided = status === "closed" && Boolean(winner);
     element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && response !== "none"));
-    if (element.hidden) return email.present(false, false);
+    limits.hidden = !touchesLimits(state);
+    limits.classList.toggle("card", needsLimitsFirst(state));
     redraw(limits, isDecided, () => [
       isDecided ? "Not possible for you? " : "Let your twin rule out what never works for you. ",
       h("a", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget"),
     ]);
+    if (element.hidden) return email.present(false, false);
     if (!config.wait_for_people) return;
     const form = await (loading ??= renderEmailForm(me));
     fill(offer, isDecided ? "Hear of changes by e-mail" : "Get the result by e-mail");
     redraw(fields, "once", () => form);
     email.present(Boolean(form), !isDecided);
   };
-  return { element, email: email.element, update };
+  return { element, limits, email: email.element, update };
 }

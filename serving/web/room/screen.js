@@ -11,7 +11,7 @@ import { renderQuestion } from "../notifications/questions.js";
 import { createDebate, isDebating } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
-import { createNextSteps } from "./next-steps.js";
+import { createNextSteps, needsLimitsFirst } from "./next-steps.js";
 import { createOwnBallot } from "./own-ballot.js";
 import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
@@ -21,7 +21,7 @@ import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
-import { findLeader, isProposed, renderCaution, renderResponse } from "./response.js";
+import { awaitsReply, findLeader, isProposed, renderCaution, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
 
@@ -132,6 +132,7 @@ export function createScreen(first, remove) {
     move(aboutLimits, isOpen ? unfolded : inPrivate);
     move(questions, awaitsAgreement ? belowProposal : top);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
+    move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
     move(nextSteps.email, isOpen ? nextSteps.element : folded);
     // Once it is in view, it stays there, so that sending a position does not make it vanish.
     if (position.element.parentElement !== afterResult)
@@ -168,7 +169,7 @@ function createSharedParts(remove, onObject) {
     const mayChange = Boolean(findLeader(state)) && state.is_debate_pending;
     redraw(parts.caution, mayChange, () => mayChange && renderCaution());
     const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
-    redraw(parts.response, answer, () => renderResponse(state, onObject));
+    redraw(parts.response, [answer, awaitsReply(state)], () => renderResponse(state, onObject));
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
     redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
