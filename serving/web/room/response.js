@@ -29,6 +29,13 @@ export const findLeader = ({ status, isParticipant, result }) =>
  */
 export const isProposed = (state) => Boolean(findLeader(state)) && state.first_step === "agree";
 
+/**
+ * Whether the reader has the last word among people, and the twins have yet to take it up.
+ * @param {Room} state
+ */
+export const awaitsReply = ({ conversation, is_debate_pending }) =>
+  is_debate_pending && Boolean(conversation.findLast(({ kind, text }) => kind === "comment" && text)?.is_yours);
+
 /** @param {string} id The room's. @param {string} uid @param {string} option The ID of what the reader was shown. */
 export async function agree(id, uid, option) {
   await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { option } });
@@ -59,9 +66,10 @@ export function renderResponse(state, onObject) {
   }
   if (!isProposed(state)) return actions(button("Agree", sendAgreement), h("small", AGREEMENT_IS_PUBLIC));
   return [
+    awaitsReply(state) && h("p.answered", "They have your comment. It is not a vote, so answer once they are done."),
     state.is_asked_again && h("p.asked-again", ASKED_AGAIN),
     actions(
-      button("Agree", sendAgreement, { class: "primary" }),
+      button("Agree", sendAgreement, { class: !state.is_debate_pending && "primary" }),
       button("Object", onObject),
       renderDelegation(room_id, me.uid),
     ),
