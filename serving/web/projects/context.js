@@ -163,7 +163,7 @@ export async function renderContext(project) {
   return h(
     ".card.stack",
     h("h2.kicker", "Project context"),
-    h("small", "Rooms keep to rules, such as a budget or a shortlist. Notes bind only if an LLM is connected."),
+    h("small", "Rooms keep to rules, such as a budget or a shortlist. Notes in your own words are for the LLM."),
     list,
     form(
       addNote,

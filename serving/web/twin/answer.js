@@ -10,6 +10,8 @@ import { renderQuotes } from "./evidence.js";
 
 /** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
 
+const MAX_UNFOLDED = 400; // characters of a receipt. More would bury the reply.
+
 /** @param {string} text */
 const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
 
@@ -38,7 +40,7 @@ export function renderAnswer(conversation, sent, answer) {
   const pick = (index) => conversation.send(String(index + 1));
   const retry = () => conversation.send(sent.message, sent.tool);
   return [
-    receipts.map(({ kind, text }) => h("p.receipt", { role: "note", "data-kind": kind }, omitChoices(text, answer))),
+    receipts.map(({ kind, text }) => renderReceipt(kind, omitChoices(text, answer))),
     renderText(omitChoices(words, answer)),
     cards.length > 0 ? renderOptionCards(cards, pick) : renderPickList(answer.pick_list, pick),
     group_question && renderGroupQuestion(conversation, group_question, sent.message_id),
@@ -49,6 +51,13 @@ export function renderAnswer(conversation, sent, answer) {
     hasFailed && h(".actions.latest-only", button("Try again", retry)),
     !hasFailed && !isAcknowledgement(answer) && renderFooter(conversation, sent.message_id, words.trim()),
   ];
+}
+
+/** @param {Api.Receipt["kind"]} kind @param {string} text */
+function renderReceipt(kind, text) {
+  if (kind === "recorded" && text.length > MAX_UNFOLDED)
+    return h("details.receipt", h("summary", "Check what your twin recorded"), h("p", { role: "note" }, text));
+  return h("p.receipt", { role: "note", "data-kind": kind }, text);
 }
 
 /** @param {Answer} answer */

@@ -107,7 +107,7 @@ def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, c
     tab.check_layout("home-projects")
 
     tab.follow("Sprout")
-    tab.switch_to("Decisions 2 unread")
+    expect(tab.page.get_by_role("tab", name="Decisions 2 unread", selected=True)).to_be_visible()  # Nobody has written.
     link = tab.page.get_by_role("link", name="Logo")
     waiting = tab.page.get_by_role("region", name="Waiting for you")
     expect(waiting).to_contain_text("0 of 3 have answered")
