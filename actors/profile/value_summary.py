@@ -26,10 +26,10 @@ from parley.identity import derive_id
 from parley.iterables import take_turns
 from parley.profile.claims import list_outdated
 from parley.profile.description import join_phrases
-from parley.profile.time import Availability
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Leaning, Opinion, Preference
+from parley.profile.time import Availability
 from parley.profile.value_summary import TwinSummary, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 from parley.profile.wording import word_statement

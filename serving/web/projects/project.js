@@ -65,7 +65,12 @@ export async function projectView(context) {
   const reload = () => loadHome(me, id).then(show);
   const contents = [
     { name: "conversation", label: ["Conversation", unreadMessages.element], content: messages.element },
-    { name: "decisions", label: ["Decisions", unreadRooms.element], content: [decisions.element, renderBrief(id)], isDefault: messages.startsEmpty && first.rooms.length > 0 },
+    {
+      name: "decisions",
+      label: ["Decisions", unreadRooms.element],
+      content: [decisions.element, renderBrief(id)],
+      isDefault: messages.startsEmpty && first.rooms.length > 0,
+    },
     { name: "settings", label: "Settings", content: h(".stack", members, notes, planners) },
   ];
   const tabs = createTabs("Project", path`#/projects/${id}`, contents, reload, signal);

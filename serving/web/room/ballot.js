@@ -9,7 +9,8 @@ import { announceChange } from "./status.js";
 
 /** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice" | "secret">} Paper */
 
-const IDEA_HINT = "These exact words become an option that everybody votes on. For a wish or a diet, write a comment in the room.";
+const IDEA_HINT =
+  "These exact words become an option that everybody votes on. For a wish or a diet, write a comment in the room.";
 const IN_DOUBT = "May conflict with one of your limits. “No” rules it out.";
 const PUBLIC_VETO =
   "If you rule out an option that “may conflict”, others may guess at a limit. To stay unnamed, leave it blank: if it would win, a private question follows.";
@@ -80,7 +81,11 @@ export function createBallot(onChange) {
   /** @param {Api.BallotSection} section */
   const renderIdea = ({ issue, rows }) => {
     if (!ideas.has(issue)) ideas.set(issue, input("ideas", { maxlength: 100 }));
-    return field(rows.length || proposal ? "Another idea (optional)" : "What do you suggest?", ideas.get(issue), IDEA_HINT);
+    return field(
+      rows.length || proposal ? "Another idea (optional)" : "What do you suggest?",
+      ideas.get(issue),
+      IDEA_HINT,
+    );
   };
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
