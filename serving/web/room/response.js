@@ -24,10 +24,13 @@ export const findLeader = ({ status, isParticipant, result }) =>
   status === "open" && isParticipant && result?.outcome !== "tied" ? result?.winner : null;
 
 /**
- * Whether what leads comes before the ballot.
+ * Whether what leads comes before the ballot. The mediator's proposal always does, as the ballot would only repeat it.
  * @param {Room} state
  */
-export const isProposed = (state) => Boolean(findLeader(state)) && state.first_step === "agree";
+export function isProposed(state) {
+  const leader = findLeader(state);
+  return Boolean(leader) && (state.first_step === "agree" || Boolean(leader.wording));
+}
 
 /**
  * Whether the reader has the last word among people, and the twins have yet to take it up.

@@ -70,7 +70,7 @@ export function createScreen(first, remove) {
     inPrivate,
   );
   const questions = h(".stack.if-filled", unfolded, privateCard, shared.precedents);
-  const top = h(".stack");
+  const top = h(".stack", questions);
   const belowProposal = h(".stack");
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
@@ -86,8 +86,8 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, belowProposal, own.card, belowResult, seatRequests, shared.plan],
-      [shared.grid, offers.element, afterResult, nextSteps.element],
+      [beforeResult, record, belowProposal, offers.element, own.card, belowResult, seatRequests, shared.plan],
+      [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
     more,
@@ -130,7 +130,7 @@ export function createScreen(first, remove) {
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
     move(aboutLimits, isOpen ? unfolded : inPrivate);
-    move(questions, awaitsAgreement ? belowProposal : top);
+    move(shared.precedents, awaitsAgreement ? belowProposal : questions);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
     move(nextSteps.email, isOpen ? nextSteps.element : folded);
