@@ -17,6 +17,13 @@ export const formatDate = (timestamp) =>
 /** @param {string} timestamp */
 export const formatTime = (timestamp) =>
   new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short", timeZone });
+/** @param {string} timestamp */
+const startsDay = (timestamp) => new Date(timestamp).toLocaleTimeString(LOCALE, { timeZone }) === "00:00:00";
+/** @param {string} timestamp */
+export const formatStart = (timestamp) => (startsDay(timestamp) ? formatDate(timestamp) : formatTime(timestamp));
+/** What ends at midnight lasts until the day before. @param {string} timestamp */
+export const formatEnd = (timestamp) =>
+  startsDay(timestamp) ? formatDate(new Date(Date.parse(timestamp) - 1).toISOString()) : formatTime(timestamp);
 /** @param {number} value */
 export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
 /** @param {number} fraction */

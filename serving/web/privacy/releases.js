@@ -3,7 +3,7 @@
 import { get, patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
-import { checkbox, fold, form, openDialog, submitButton, toast } from "../lib/widgets.js";
+import { actions, checkbox, fold, form, openDialog, submitButton, tag, toast } from "../lib/widgets.js";
 
 /**
  * @typedef {{ id: string, title: string }} Project
@@ -113,7 +113,12 @@ export function renderReleaseForm(me, releases, projects, onSaved) {
   if (!projects.length) return h(".stack", element, h("small", "You choose that when you join a project."));
 
   const warning = h("small", "Taking it back also hides what your twin wrote from it in that project’s rooms.");
-  const footer = h(".stack", { hidden: true }, warning, submitButton("Save"));
+  const footer = h(
+    ".stack",
+    { hidden: true },
+    warning,
+    actions(h("button.primary", "Save"), tag("Not saved yet", "fair")),
+  );
   element.addEventListener("change", () => {
     footer.hidden = false;
     warning.hidden = listChanges().every(({ isReleased }) => isReleased);
@@ -123,7 +128,7 @@ export function renderReleaseForm(me, releases, projects, onSaved) {
     toast("Saved.");
     await onSaved();
   };
-  return form(save, element, renderEffect(), footer);
+  return form(save, element, footer, renderEffect());
 }
 
 /**

@@ -3,7 +3,7 @@
 import { del, patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, confirmErasure, openDialog, quietButton, tag, toast } from "../lib/widgets.js";
-import { formatDate, formatTime, joinParts } from "../lib/format.js";
+import { formatDate, formatEnd, formatStart, joinParts } from "../lib/format.js";
 import { createGroupedList } from "../lib/grouped-list.js";
 import { showConflicts } from "../notifications/questions.js";
 import { renderWording } from "../privacy/audiences.js";
@@ -57,9 +57,6 @@ function listRows({ entries, categories, summary }) {
   return rows.sort((first, second) => Date.parse(second.entry.valid_from) - Date.parse(first.entry.valid_from));
 }
 
-/** @param {string} timestamp */
-const formatBoundary = (timestamp) => formatTime(timestamp).replace(", 00:00", "");
-
 /** @param {string} text @param {Child} notes @param {Action} correct */
 export const renderLine = (text, notes, correct) =>
   h("li", { "aria-label": text }, h("p", text, " ", notes), quietButton("Change", correct));
@@ -69,8 +66,8 @@ export function renderEntry(me, entry, reload, mark) {
   const period = entry.superseded
     ? `until ${formatDate(entry.superseded_at)}`
     : joinParts(
-        entry.begins_later && `from ${formatBoundary(entry.valid_from)}`,
-        entry.valid_until && `until ${formatBoundary(entry.valid_until)}`,
+        entry.begins_later && `from ${formatStart(entry.valid_from)}`,
+        entry.valid_until && `until ${formatEnd(entry.valid_until)}`,
       );
   const notes = [period && h("small", period), " ", entry.unused && tag("not used", "bad"), mark];
   return renderLine(entry.description, notes, () => correctEntries(me, [entry], reload));

@@ -2,7 +2,7 @@
 
 import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { formatDate } from "../lib/format.js";
+import { formatEnd } from "../lib/format.js";
 import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
 import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
@@ -13,7 +13,7 @@ export function renderReview(me, review, projects, reload) {
   const { authorship, learned, totals, ended, replacements, skipped, failed } = review;
   /** @param {Api.ProfileEntryOut} entry */
   const renderEntry = (entry) => {
-    const until = entry.valid_until && h("small", ` until ${formatDate(entry.valid_until)}`);
+    const until = entry.valid_until && h("small", ` until ${formatEnd(entry.valid_until)}`);
     return h("div", h("p", entry.description, until, " ", renderPrivacyTag(entry)), renderQuote(me, entry.evidence));
   };
   const questions = [
@@ -32,10 +32,10 @@ export function renderReview(me, review, projects, reload) {
     renderPart("Please answer", questions, 2),
     (review.asks_for_limits || review.unread.length > 0) &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
+    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
-    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", versions),
     renderPart("Skipped", renderLines(skipped)),
