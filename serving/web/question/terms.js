@@ -35,7 +35,7 @@ export function guestsCheckbox(expected) {
     hint.hidden = !target.checked;
     if (expected.value) expected.valueAsNumber += target.checked ? 1 : -1;
   };
-  return h("div", checkbox("Also invite guests with a link", { name: "guests", onchange }), hint);
+  return h(".stack", checkbox("Also invite guests with a link", { name: "guests", onchange }), hint);
 }
 
 /** @param {string} [closesAt] */

@@ -8,9 +8,11 @@ import pytest
 from parley.events.twin import EntriesLinked, PreferenceStated, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import NewEvent
+from parley.profile.time import Availability
 from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
+from parley.schedule import Interval
 from tests.unit.actors.world import NOW
 from tests.unit.profile.pair import VALUE, Pair
 
@@ -100,3 +102,12 @@ async def test_without_an_llm_newer_dishes_do_not_crowd_out_a_hobby(pair: Pair) 
     await append(pair, like("chess", 3), *(like(dish, 0) for dish in ("soup", "pizza", "curry", "sushi")))
     [likes] = (await pair.summarise()).account
     assert "chess" in likes.text
+
+
+@pytest.mark.parametrize(("days_left", "limits"), [(-1, 0), (1, 1)])
+async def test_an_absence_is_a_limit_until_it_is_over(pair: Pair, days_left: int, limits: int) -> None:
+    away = Interval(start=NOW - timedelta(days=7), end=NOW + timedelta(days=days_left))
+    value = Availability(intervals=(away,))
+    statement = Statement(value=value, quote="I am away.", origin="llm", stated_at=away.start, valid_from=away.start)
+    await append(pair, PreferenceStated(statement=statement))
+    assert len((await pair.summarise()).limits) == limits
