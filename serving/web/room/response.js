@@ -24,12 +24,11 @@ export const findLeader = ({ status, isParticipant, result }) =>
   status === "open" && isParticipant && result?.outcome !== "tied" ? result?.winner : null;
 
 /**
- * Whether what leads comes before the ballot. The mediator's proposal always does, as the ballot would only repeat it.
+ * Whether what leads comes before the ballot. What the mediator has written always does.
  * @param {Room} state
  */
 export function isProposed(state) {
-  const leader = findLeader(state);
-  return Boolean(leader) && (state.first_step === "agree" || Boolean(leader.wording));
+  return Boolean(findLeader(state)) && (state.first_step === "agree" || state.record.written_by === "mediator");
 }
 
 /**
