@@ -14,7 +14,9 @@ export function renderGrid(state) {
 
   // A combination, or the mediator's proposal, is agreed to as a whole. Its row then stands for its parts.
   const whole = state.grid.rows.find(({ issue, option }) => !issue && option === state.result?.winner?.id);
-  const rows = state.grid.rows.filter(({ votes }) => !whole || Object.keys(votes).length > 0);
+  const rows = state.grid.rows
+    .filter(({ votes }) => !whole || Object.keys(votes).length > 0)
+    .map((row) => (whole ? addAgreements(row, whole, state) : row));
   const hasGaps = rows.some(({ votes }) => voters.some((uid) => !votes[uid]));
   const heads = ["Option", ...voters.map(state.name)].map((title) => h("th", { scope: "col" }, title));
   /** @param {Api.GridRow} row */
@@ -42,6 +44,16 @@ export function renderGrid(state) {
       rows.some((row) => row.if_need_be) && " (✓) means “if need be”.",
     ),
   );
+}
+
+/**
+ * A yes to the whole is a yes to each chosen option that the person has not marked.
+ * @param {Api.GridRow} row @param {Api.GridRow} whole @param {Room} state
+ */
+function addAgreements(row, whole, state) {
+  if (row === whole || row.option === OWN_ROW || !describeOutcome(row, state)) return row;
+  const added = Object.entries(whole.votes).filter(([uid, { answer }]) => answer === "yes" && !row.votes[uid]);
+  return { ...row, votes: { ...row.votes, ...Object.fromEntries(added) }, yes: row.yes + added.length };
 }
 
 /** @param {Api.GridRow} row @param {Room} state */

@@ -45,14 +45,12 @@ export function renderOutcome(state) {
     name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
+    isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
-    actions(
-      isBooked && button("Add to my calendar", saveEvent, { class: "primary" }),
-      state.may_manage && [result && isActive(state) && renderRemedies(state), renderNextStep(state)],
-    ),
+    actions(state.may_manage && [result && isActive(state) && renderRemedies(state), renderNextStep(state)]),
   ];
 }
 
