@@ -26,13 +26,15 @@ export const markRead = (me, which) => post("/people/{uid}/notifications/read", 
 export function renderBadge(me, open, signal) {
   const badge = createUnreadBadge();
   const count = async () => (await get("/people/{uid}/notifications", { uid: me.uid, limit: 0 })).unread;
+  let shown = 0;
   const refresh = async () => {
     let unread = await count();
-    if (unread && open && !signal.aborted) {
+    if (unread && unread !== shown && open && !signal.aborted) {
       const left = await markRead(me, open).then(count);
       if (left !== unread) dispatchEvent(new Event("news-read"));
       unread = left;
     }
+    shown = unread;
     badge.show(unread);
   };
   refresh();
