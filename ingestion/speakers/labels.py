@@ -8,6 +8,7 @@ Whether the labels of a text stand for speakers, and not for fields or headings,
 import calendar
 import re
 from enum import Enum, auto
+from functools import cache
 from typing import NamedTuple
 
 from parley.text.locale import get_locale, join_month_prefixes, join_patterns
@@ -182,8 +183,6 @@ _PATTERNS = (
     # Ana, alone on a line or as a heading
     (Layout.OWN_LINE, rf"{_HEADING}{_NAME}:?{_GAP}{_END}"),
 )  # fmt: skip
-_LAYOUTS = [(layout, re.compile(f"{_GAP}{pattern}{_GAP}", re.MULTILINE)) for layout, pattern in _PATTERNS]
-_UNTIMED_LAYOUTS = [(layout, pattern) for layout, pattern in _LAYOUTS if "stamp" not in pattern.groupindex]
 _LINE = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)
 _LIST_MARK = re.compile(rf"[ \t]*+{_BULLET}")
 _NUMBERS = re.compile(r"\d[:./-]\d")
@@ -218,7 +217,7 @@ def read_label(text: str, start: int = 0) -> SpeakerLabel | None:
     bullet = _LIST_MARK.match(text, start)
     may_have_time = _NUMBERS.search(text, start, start + _MAX_LABEL_CHARS)
 
-    for layout, pattern in _LAYOUTS if may_have_time else _UNTIMED_LAYOUTS:
+    for layout, pattern in _compile_layouts(with_times=bool(may_have_time)):
         match = pattern.match(text, bullet.end() if bullet else start)
         if not match or _is_prose(match, layout):
             continue
@@ -245,6 +244,16 @@ def read_inline_name(text: str, start: int = 0) -> SpeakerLabel | None:
     if not (is_copied or (_PLAIN_NAME.fullmatch(label.name) and is_written_like_name(label.name))):
         return None
     return label if text[start : label.end].rstrip(" \t*_").endswith(":") else None
+
+
+@cache
+def _compile_layouts(*, with_times: bool) -> list[tuple[Layout, re.Pattern[str]]]:
+    """Compile the layouts' patterns on first use. Those with a time would add 0.2 s to the start of every process."""
+    return [
+        (layout, re.compile(f"{_GAP}{pattern}{_GAP}", re.MULTILINE))
+        for layout, pattern in _PATTERNS
+        if with_times or "(?P<stamp>" not in pattern
+    ]
 
 
 def _is_prose(match: re.Match[str], layout: Layout) -> bool:
