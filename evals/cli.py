@@ -428,11 +428,11 @@ def imports(
 
 
 @register
-def footprint() -> Benchmark:
-    """Measure a default server's start-up time, memory and idle CPU. --limit sets the rounds (3)."""
+def footprint(baseline: Baseline = None) -> Benchmark:
+    """Measure a default server's start-up time, memory and idle CPU, and Ray's share. --limit sets the rounds (3)."""
     from evals.footprint import run
 
-    return Benchmark(run)
+    return Benchmark(run, options={"baseline": baseline})
 
 
 @register
