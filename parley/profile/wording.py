@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 from parley.profile.access import ACCESS_LABELS, AccessNeed
 from parley.profile.base import BaseValue
 from parley.profile.conditions import Conditional, Offer, TextLimit
-from parley.profile.description import capitalise, join_phrases
+from parley.profile.description import capitalise, format_day, join_phrases
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
@@ -34,12 +34,12 @@ def word_statement(statement: Statement, timezone: str) -> str:
     else:
         text = _word_value(value, timezone).rstrip(".")
 
-    if statement.scope.occasion:
+    if statement.scope.occasion and statement.scope.occasion not in text:
         text += f" for {statement.scope.occasion}"
     if statement.begins_later:
-        text += f" from {statement.valid_from.astimezone(zone):%Y-%m-%d}"
+        text += f" from {format_day(statement.valid_from.astimezone(zone))}"
     if statement.valid_until:
-        text += f" until {(statement.valid_until - timedelta(seconds=1)).astimezone(zone):%Y-%m-%d}"
+        text += f" until {format_day((statement.valid_until - timedelta(seconds=1)).astimezone(zone))}"
 
     if not isinstance(value, Leaning):
         return f"{text}."
