@@ -174,6 +174,13 @@ def test_setup_commands_and_settings_exist(line: str) -> None:
             pytest.fail("Add a check for this kind of command.")
 
 
+def test_the_debate_is_quoted_from_the_whole_run() -> None:
+    quotes = re.findall(r"^> \*\*.*?\*\* (.*)", (REPOSITORY / "README.md").read_text(), re.MULTILINE)
+    whole = (REPOSITORY / "docs/example-debate.md").read_text()
+    assert quotes
+    assert [quote for quote in quotes if quote not in whole] == []
+
+
 @pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md", "CHANGELOG.md"])
 def test_relative_links_resolve(page: str) -> None:
     targets = re.findall(r"\]\((?!https?:)([^)#]+)", (REPOSITORY / page).read_text())
