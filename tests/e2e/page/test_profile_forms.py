@@ -171,6 +171,6 @@ def test_project_rules_can_be_added_and_changed(server: RunningServer, client: A
         "Budget: at most 2000 EUR in total",
         "Decided on month: August",
         "The cottage has a pool",
-        "Not possible: Disneyland until Monday 31 August 2026",
+        "Not possible: Disneyland until 2026-08-31",
         "Shortlist: Cornwall, Brittany",
     ]
