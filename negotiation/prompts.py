@@ -12,8 +12,8 @@ member gets. Introduce a fact that only one of them knew as news, with its sourc
 is for it.
 - alternatives: each option that was listed or that a member has raised, as "Option: why it lost". Put those that lost \
 for the same reason on one line.
-- dissent: who wanted something else and why, at their true strength, on what terms they could accept this, and whether \
-the decision meets those.
+- dissent: who wanted something else and why, at their true strength, on what terms they could accept this, and \
+whether the decision meets those.
 - open_points: think through carrying it out. Name the practical gaps, what must still be confirmed, and a fallback if \
 a workable one exists. Nobody else checks the `unchecked_requirements`: meet them, or say here which may not be met.
 - next_steps: a few suggestions, each as "Owner, by date: action". Include telling those whom it affects.
