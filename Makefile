@@ -15,7 +15,7 @@ E2E_IN_CI := tests/e2e/test_privacy.py tests/e2e/test_markers.py tests/e2e/test_
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-slow test-ci test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -52,6 +52,9 @@ test-ci: .venv/.dev ## Run the part of test-slow for which CI has time
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
+
+test-image: .venv/.dev ## Build the container image with Buildah, then decide, back up and restore in it (needs root)
+	@tests/image/run.sh
 
 neo4j-for-tests: .venv/.dev
 	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \

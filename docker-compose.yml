@@ -111,7 +111,7 @@ services:
       interval: 10s
       timeout: 5s
       retries: 6
-      start_period: 60s
+      start_period: 5m  # `up --wait` gives up after this, and Ray starts slowly on a busy machine
     restart: unless-stopped
 
 volumes:

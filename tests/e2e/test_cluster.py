@@ -13,6 +13,7 @@ import pytest
 from psycopg import sql
 
 from graph.local_neo4j import Neo4jLogin
+from parley.settings import REPOSITORY
 from parley.system.processes import kill_session
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.ray_nodes import TOKEN, running_nodes
@@ -20,7 +21,6 @@ from tests.e2e.server import JUNE, ApiClient, RunningServer, get_winner, make_op
 from tests.fakes.hanging import hanging
 from tests.fakes.s3_storage import S3Storage
 from tests.graph_fixtures import NEEDS_NEO4J
-from tools.rehearse_image import parse_dockerfile, run_copy
 
 SETTINGS = {**NO_ENTITIES, "PARLEY_SERVE__REPLICAS": "2", "PARLEY_RAY__ROOM_HOSTS": "2", "PARLEY_ROOM__ANSWER_S": "300"}
 PEOPLE = {"ana": ("sushi", "Gaivota"), "ben": ("pizza", "Albatross"), "cleo": ("sushi", "Pelican")}
@@ -58,9 +58,10 @@ def installation(tmp_path: Path) -> Path:
     source = tmp_path / "source"
     target = tmp_path / "installed"
     source.mkdir()
-    for instruction, argument in parse_dockerfile():
-        if instruction == "COPY":
-            run_copy(argument, source)
+    for line in (REPOSITORY / "Dockerfile").read_text().splitlines():
+        if line.startswith("COPY "):
+            *files, destination = line.split()[1:]
+            subprocess.run(["cp", "-R", *files, source / destination], cwd=REPOSITORY, check=True)
     options = ["--quiet", "--no-deps", "--no-index", "--no-build-isolation", "--target", target]
     subprocess.run([sys.executable, "-m", "pip", "install", *options, source], check=True)
     (target / "requirements.lock").touch()  # as in the image, so that relative paths lead into this folder

@@ -1,9 +1,8 @@
-"""The parts of `docker compose up` that run without Docker: validation, our scripts and the image's files."""
+"""The parts of `docker compose up` that run without Docker: validation and our scripts."""
 
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 from unittest.mock import patch
 
@@ -12,7 +11,6 @@ import pytest
 from parley.settings import REPOSITORY, Settings, load_settings
 from tests.deploy_files import services
 from tests.e2e.server import wait_for
-from tools.rehearse_image import parse_dockerfile, run_copy
 
 MINIMAL_ENV = {"PATH": os.environ["PATH"]}
 COMPOSE = next(
@@ -84,18 +82,3 @@ def test_erasure_restarts_neo4j_with_an_empty_graph(tmp_path: Path) -> None:
         finally:
             container.terminate()
     assert not ready.exists()
-
-
-def test_image_files_suffice_to_build_the_app(tmp_path: Path) -> None:
-    for instruction, argument in parse_dockerfile():
-        if instruction == "COPY":
-            run_copy(argument, tmp_path)
-    code = """
-import serve_app, sys
-from serving.app import create_app
-create_app(serve_app.load_settings())
-print(*(vars(module).get("__file__") for module in list(sys.modules.values())), sep="\\n")
-"""
-    files = subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, env=MINIMAL_ENV, text=True).splitlines()
-    assert str(tmp_path / "serving/app.py") in files
-    assert [file for file in files if file.startswith(str(REPOSITORY)) and not file.startswith(sys.prefix)] == []
