@@ -2759,6 +2759,10 @@ class UploadReview(Model):
     """The most important entries, hard limits first."""
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
+    kept_back: list[parley.rooms.debate.Source]
+    """The entries that a request for secrecy covers, in the words that would be said. To allow one, correct it to
+    `group`.
+    """
     unread: list[UnreadSentence]
     """Passages that the LLM failed to read, or that restate a limit."""
     asks_for_limits: bool
