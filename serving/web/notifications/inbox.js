@@ -4,7 +4,7 @@ import { get, poll, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
-import { actions, button, tag } from "../lib/widgets.js";
+import { actions, button, fold, tag } from "../lib/widgets.js";
 import { AGREEMENT_IS_PUBLIC, agree, renderCaution, renderForYou } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
@@ -15,6 +15,8 @@ const POLL_SECONDS = 10;
 const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
 const REQUESTS = ["proposed", "invited", "rating"];
+/** The kinds of question about files. An import can bring dozens and no group waits for them, so they come last. */
+const ABOUT_FILES = ["speaker", "replacement"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
 export const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
@@ -121,6 +123,7 @@ export async function inboxView({ me }) {
   ]);
   const proposals = h(".stack.questions");
   const waiting = h(".stack.questions", { "aria-live": "polite" });
+  const aboutFiles = h(".stack.questions");
   const list = h("ul.rows");
   const more = actions();
   const nothing = h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here.");
@@ -160,12 +163,12 @@ export async function inboxView({ me }) {
   get("/people/{uid}/questions", { uid: me.uid }).then((found) => {
     questions = found;
     if (found.length) nothing.remove();
-    fill(
-      waiting,
-      questions
-        .filter(({ room, kind }) => !isCovered(room, kind))
-        .map((question) => renderQuestion(question, () => navigate())),
-    );
+    /** @param {Api.Question} question */
+    const render = (question) => renderQuestion(question, () => navigate());
+    const urgent = found.filter(({ room, kind }) => !ABOUT_FILES.includes(kind) && !isCovered(room, kind));
+    const later = found.filter(({ kind }) => ABOUT_FILES.includes(kind));
+    fill(waiting, urgent.map(render));
+    fill(aboutFiles, later.length > 0 && fold(later.map(render), 1));
     showList();
   });
   const [newest] = inbox.notifications;
@@ -179,6 +182,6 @@ export async function inboxView({ me }) {
     ),
     proposals,
     waiting,
-    h(".columns", newest ? h(".stack", list, more) : nothing, settings),
+    h(".columns", h(".stack", newest ? [list, more] : nothing, aboutFiles), settings),
   ];
 }
