@@ -9,7 +9,7 @@ import { actions, button, fold, form } from "../lib/widgets.js";
 import { markRead } from "../notifications/inbox.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
 import { askQuestion, questionField } from "../question/ask.js";
-import { describeTurnout } from "../room/status.js";
+import { describeTurnout, isBusy } from "../room/status.js";
 import { renderTeachingOffer } from "../twin/profile.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
@@ -47,7 +47,8 @@ export async function projectView(context) {
   const show = async ({ project, rooms, news }) => {
     signal.throwIfAborted();
     redraw(heading, project, () => renderHeading(me, project));
-    redraw(waiting, news.waiting, () => news.waiting.length > 0 && renderWaiting(news.waiting));
+    const busy = rooms.filter(isBusy).map(({ room_id }) => room_id);
+    redraw(waiting, [news.waiting, busy], () => news.waiting.length > 0 && renderWaiting(news.waiting, busy));
     redraw(members, project, () => renderMembers(me, project, reload));
     redraw(planners, project, () => renderPlanners(project, ownsProject(me, project), reload));
     asking.examples.hidden = rooms.length > 0 || isSample(id);
@@ -113,23 +114,31 @@ function renderHeading(me, project) {
   ];
 }
 
-/** @param {Api.WaitingRoom[]} rooms */
-const renderWaiting = (rooms) =>
+/** @param {Api.WaitingRoom[]} rooms @param {string[]} busy The IDs of the rooms whose twins have not finished. */
+const renderWaiting = (rooms, busy) =>
   h(
     "section.awaited",
     { "aria-label": "Waiting for you" },
     h("h2.kicker", "Waiting for you"),
-    fold(rooms.map(renderWaitingRoom), VISIBLE_WAITING, "more-waiting", "ul"),
+    fold(
+      rooms.map((room) => renderWaitingRoom(room, busy.includes(room.room_id))),
+      VISIBLE_WAITING,
+      "more-waiting",
+      "ul",
+    ),
   );
 
-/** @param {Api.WaitingRoom} room */
-function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }) {
+/** @param {Api.WaitingRoom} room @param {boolean} twinsAreBusy */
+function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }, twinsAreBusy) {
+  const isEarly = twinsAreBusy && needs === "vote";
   const facts = joinParts(
+    isEarly && "The twins are still at work",
     needs === "vote" ? describeTurnout(turnout) : "There is a question for you",
     closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
   const about = h("div", h("h3", { dir: "auto" }, title), h("small", facts));
-  return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, h("span.button.primary", "Answer")));
+  const action = isEarly ? h("span.button", "Watch") : h("span.button.primary", "Answer");
+  return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, action));
 }
 
 /** Return the `element`, and the `examples` in it, which fill in the box. @param {string} project */

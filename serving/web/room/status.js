@@ -24,7 +24,7 @@ export const isActive = ({ status }) => status === "open" || status === "closed"
 export const describeTurnout = ({ answered, expected }) =>
   `${expected ? `${answered} of ${expected}` : answered} ${answered === 1 ? "has" : "have"} answered`;
 
-/** @param {Room} state */
+/** @param {Pick<Api.RoomSummary, "status" | "phase">} room */
 export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";
 
 /** @param {Room} state */
