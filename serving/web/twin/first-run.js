@@ -2,7 +2,7 @@
 
 import { fieldProblem, get, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
-import { actions, field, form, input, quietButton, select, toast } from "../lib/widgets.js";
+import { actions, field, fold, form, input, quietButton, select, toast } from "../lib/widgets.js";
 import { capitalise, pluralise, splitItems } from "../lib/format.js";
 import { CURRENCIES, listChoices, WEEKDAYS } from "../lib/schema-form.js";
 import { showConflicts } from "../notifications/questions.js";
@@ -24,6 +24,15 @@ const ALLERGENS = [
   "lupin",
   "sulphites",
 ];
+const BUDGETS = {
+  "": "Anything",
+  food: "Meals",
+  drink: "Drinks",
+  activity: "Activities",
+  travel: "Travel",
+  lodging: "Lodging",
+  item: "Purchases",
+};
 /** @type {Record<string, { hint: string, start_time: string, end_time: string }>} */
 const DAY_PARTS = {
   morning: { hint: "before 12", start_time: null, end_time: "12:00" },
@@ -63,7 +72,7 @@ export async function firstRunView({ me, id }) {
       "p.lead",
       "Your twin rules out options that break these limits, and asks you when it cannot tell. Everything here is optional.",
     ),
-    asked && renderKnown(asked),
+    asked ? renderKnown(asked) : renderLimits(profile),
     h(
       ".card",
       form(
@@ -90,7 +99,7 @@ export async function firstRunView({ me, id }) {
             ".fields",
             field("At most", input("amount", { type: "number", min: 0, step: "any" })),
             field("Currency", select("currency", Object.entries(CURRENCIES))),
-            field("For", select("category", listChoices(schemas.price_limit.properties.category))),
+            field("For", select("category", Object.entries(BUDGETS))),
           ),
         ),
         actions(
@@ -111,6 +120,16 @@ function renderKnown({ text }) {
   return h(
     ".card.notice.stack",
     lines.map((line) => h("p", line)),
+  );
+}
+
+/** @param {Api.ProfileOut} profile */
+function renderLimits({ summary, entries }) {
+  const limits = summary.limits.map((id) => entries.find((entry) => entry.id === id));
+  const rows = limits.filter(({ unused }) => !unused).map(({ description }) => h("p", description));
+  return (
+    rows.length > 0 &&
+    h(".card.notice.stack", h("b", "Your twin knows these. Add only what is missing."), fold(rows, 5))
   );
 }
 

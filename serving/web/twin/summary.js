@@ -2,6 +2,7 @@
 
 import { patch } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
+import { formatDate } from "../lib/format.js";
 import { actions, button, field, openFormDialog, quietButton, tag } from "../lib/widgets.js";
 import { renderQuestion, showConflicts } from "../notifications/questions.js";
 import { correctEntries, renderEntry, renderLine } from "./entries.js";
@@ -14,7 +15,14 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
   const find = (id) => entries.find((entry) => entry.id === id);
   const isAllNew = limits.every((id) => unconfirmed.includes(id)) && !account.some((sentence) => sentence.confirmed);
   /** @param {boolean} isConfirmed */
-  const markNew = (isConfirmed) => !isConfirmed && !isAllNew && tag("new", "fair");
+  const markNew = (isConfirmed) => !isConfirmed && !isAllNew && tag("not confirmed", "fair");
+  /** @param {Api.ProfileEntryOut} limit */
+  const renderLimit = (limit) => {
+    const isConfirmed = !unconfirmed.includes(limit.id);
+    const { source_file, valid_from } = limit.evidence;
+    const age = !isConfirmed && source_file && valid_from && h("small", `noted ${formatDate(valid_from)} `);
+    return renderEntry(me, limit, reload, [age, !limit.hard && tag("flexible"), " ", markNew(isConfirmed)]);
+  };
   /** @param {Api.ValueStatement} sentence */
   const correct = (sentence) =>
     sentence.origin === "entries"
@@ -36,10 +44,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
       quietButton("Add limits", () => navigate("#/limits")),
     ),
     limits.length
-      ? h(
-          "ul.lines",
-          limits.map((id) => renderEntry(me, find(id), reload, markNew(!unconfirmed.includes(id)))),
-        )
+      ? h("ul.lines", limits.map(find).map(renderLimit))
       : h("small", "None yet. Your twin rules out only what is listed here or taken in your calendar."),
     questions.map((question) => renderQuestion(question, reload)),
     h(
@@ -58,7 +63,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
         ),
     awaitsLlm && h("small", "This is a first sketch. Your twin will write a fuller one from what it learns."),
     unconfirmed.length > 0 && [
-      actions(button("Yes, that’s me", confirm, { class: "primary" })),
+      actions(button(account.length ? "Yes, that’s me" : "Confirm my limits", confirm, { class: "primary" })),
       h(
         "small",
         "Confirmed limits hold until you change them, whatever your twin reads later. Confirming shares nothing.",

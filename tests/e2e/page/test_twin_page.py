@@ -72,8 +72,8 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
 
     client.ask(uid, "I am vegan.")
     tab.page.reload()
-    expect(tab.entry("Vegan")).to_contain_text("new")
-    expect(tab.entry("kiwi")).not_to_contain_text("new")
+    expect(tab.entry("Vegan")).to_contain_text("not confirmed")
+    expect(tab.entry("kiwi")).not_to_contain_text("not confirmed")
     tab.press("Add a sentence")
     tab.type("In your words", "Calm matters more to me than speed.")
     tab.press("Save")
