@@ -97,12 +97,31 @@ function renderFeed(me) {
 function openImportDialog(me) {
   const progress = h("progress", { value: 0, "aria-label": "Upload progress" });
   const picker = input("file", { type: "file", accept: ".zip", required: true });
+  const status = h("small", { role: "status" });
+  /** @param {number} share */
+  const showProgress = (share) => {
+    progress.value = share;
+    if (share < 1) return;
+    progress.removeAttribute("value");
+    fill(status, "Restoring your twin. A large export takes a few minutes.");
+  };
+  const reset = () => {
+    progress.value = 0;
+    fill(status);
+  };
   const send = async () => {
     const body = { file: picker.files[0] };
-    await upload("/people/{uid}/import", { uid: me.uid, body }, (share) => (progress.value = share));
-    toast("Import complete.");
+    await upload("/people/{uid}/import", { uid: me.uid, body }, showProgress).finally(reset);
+    openDialog(
+      "Your twin is restored",
+      h(
+        ".stack",
+        h("p", "It speaks from your files only in the projects where you allow them. Check that under Sources."),
+        actions(h("a.button.primary", { href: "#/profile/sources" }, "Open my sources")),
+      ),
+    );
   };
-  openFormDialog("Import an export", send, field("Zip file", picker), progress, submitButton("Import"));
+  openFormDialog("Import an export", send, field("Zip file", picker), progress, status, submitButton("Import"));
 }
 
 /** @param {Session} me */

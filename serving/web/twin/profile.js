@@ -99,6 +99,7 @@ function renderStart(me, server) {
       way("Give it a file", "#/profile/sources", "A calendar, a CV, a diary or an exported chat."),
       way("Five-minute interview", server.model && "#/chat/interview", interview),
     ),
+    h("small", "Do you have a twin on another Parley? ", h("a", { href: "#/account" }, "Import its export"), "."),
   ];
 }
 

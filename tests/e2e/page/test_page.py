@@ -220,7 +220,7 @@ def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.press("Import an export")
     tab.page.get_by_label("Zip file").set_input_files(export)
     tab.press("Import")
-    tab.follow("My twin")
+    tab.follow("Open my sources")
     tab.follow("Chat")
     tab.follow(STORY.people[0].ask)
     tab.expect_text("I like grilled halloumi.")
