@@ -1,8 +1,8 @@
 // The part of the twin's page on what it could say, how it speaks in each project, and what it has said.
 
 import { get } from "../lib/api.js";
-import { h } from "../lib/dom.js";
-import { fold } from "../lib/widgets.js";
+import { h, navigate } from "../lib/dom.js";
+import { fold, quietButton } from "../lib/widgets.js";
 import { listGuestRooms } from "../projects/guest-rooms.js";
 import { createWordings } from "./audiences.js";
 import { renderModes } from "./choice.js";
@@ -23,12 +23,15 @@ export async function createSharing(me, reload) {
     room: room_id,
   }));
   const nothing = h("small", "Nothing yet. Your entries still count in your twin’s sealed ballots.");
+  const review = quietButton("Review your imports", () => navigate("#/profile/sources"));
+  const keptBack = h("small", "A secret in a chat also keeps back the messages around it. ", review);
   const group = createWordings(me, "group", reload);
   const mediator = createWordings(me, "mediator", reload);
   const kept = createWordings(me, "self", reload);
   /** @param {Api.ProfileOut} profile */
   const show = (profile) => {
     nothing.hidden = profile.group.length > 0;
+    keptBack.hidden = nothing.hidden || !profile.entries.some((entry) => entry.private && entry.evidence.source_file);
     group.show(profile);
     mediator.show(profile);
     kept.show(profile);
@@ -37,7 +40,7 @@ export async function createSharing(me, reload) {
   const element = h(
     ".card.stack",
     h("h2", "What your twin could say"),
-    h(".stack.spoken", nothing, group.element, mediator.element, kept.element),
+    h(".stack.spoken", nothing, keptBack, group.element, mediator.element, kept.element),
     h("h3", "How your twin speaks for you"),
     modes.length
       ? fold(modes, VISIBLE_PROJECTS, "more-modes", "ul.lines")
