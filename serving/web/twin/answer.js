@@ -10,7 +10,7 @@ import { renderQuotes } from "./evidence.js";
 
 /** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
 
-const MAX_UNFOLDED = 400; // characters of a receipt. More would bury the reply.
+const MAX_UNFOLDED = 240; // characters of a receipt. More would bury the reply.
 
 /** @param {string} text */
 const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
