@@ -23,19 +23,23 @@ export const expectedField = (value) =>
 /** @param {Fields} data */
 export const readExpected = (data) => Number(data.get("expected")) || null;
 
-/** @param {HTMLInputElement} expected It follows the tick. */
+/** @param {HTMLInputElement} expected It follows the number of guests. */
 export function guestsCheckbox(expected) {
-  const hint = h(
-    "small",
-    { hidden: true },
-    "The room waits for one guest. For more, choose Edit. The twins leave out the project’s posts and notes.",
-  );
-  /** @param {ControlEvent} event */
-  const onchange = ({ target }) => {
-    hint.hidden = !target.checked;
-    if (expected.value) expected.valueAsNumber += target.checked ? 1 : -1;
+  let counted = 0;
+  const onchange = () => {
+    const isTicked = box.querySelector("input").checked;
+    const guests = isTicked ? number.valueAsNumber || 1 : 0;
+    details.hidden = !isTicked;
+    number.disabled = !isTicked;
+    if (expected.value) expected.valueAsNumber += guests - counted;
+    counted = guests;
   };
-  return h(".stack", checkbox("Also invite guests with a link", { name: "guests", onchange }), hint);
+  const box = checkbox("Also invite guests with a link", { name: "guests", onchange });
+  const number = input("guest_count", { type: "number", min: 1, value: 1, onchange });
+  const hint =
+    "The room waits for them, and more need your approval. The twins leave out the project’s posts and notes.";
+  const details = h("div", { hidden: true }, field("Number of guests", number, hint));
+  return h(".stack", box, details);
 }
 
 /** @param {string} [closesAt] */

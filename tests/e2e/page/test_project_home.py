@@ -143,11 +143,13 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
     tab.type("What shall we decide?", "Lunch: pizza or sushi?")
     tab.press("Continue")
     tab.page.get_by_label("Also invite guests").check()
+    tab.type("Number of guests", "3")
     tab.check_layout("preview-guests")
     tab.press("Ask the group")
 
     token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
     assert not client.api.preview_invitation(token=token).needs_approval
     tab.expect_text("All rooms of Home-Guests")
+    tab.expect_text("0 of 5")
     tab.expect_text("Your twin had nothing that it may say")
     tab.check_layout("room-guests")
