@@ -1,7 +1,7 @@
 // The inbox, and its badge in the masthead.
 
 import { get, poll, post } from "../lib/api.js";
-import { fill, h, navigate } from "../lib/dom.js";
+import { fill, h, navigate, redraw } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
@@ -135,7 +135,19 @@ export async function inboxView({ me }) {
   const listProposals = () => [...loaded.values()].filter(({ proposal }) => proposal);
   /** A proposal stands for its room's other requests to answer. @param {string} room @param {string} kind */
   const isCovered = (room, kind) => REQUESTS.includes(kind) && listProposals().some(({ room_id }) => room_id === room);
+  /** @param {Api.Question} question */
+  const render = (question) => renderQuestion(question, () => navigate());
+  /** A private question about a proposal quotes it, and comes before Agree. @param {Api.NotificationOut} notification */
+  const findCheck = ({ room_id, proposal }) =>
+    questions.find(({ room, candidate }) => room === room_id && candidate === proposal.option);
+  /** @param {Api.NotificationOut} notification */
+  const renderNextStep = (notification) => {
+    const check = findCheck(notification);
+    return check ? render(check) : renderProposal(me, notification);
+  };
   const showList = () => {
+    const proposed = listProposals();
+    redraw(proposals, [proposed, proposed.map(findCheck)], () => proposed.map(renderNextStep));
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
       .filter(({ room_id, kind }) => !isCovered(room_id, kind));
@@ -144,10 +156,6 @@ export async function inboxView({ me }) {
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
     for (const notification of notifications) loaded.set(notification.id, notification);
-    fill(
-      proposals,
-      listProposals().map((notification) => renderProposal(me, notification)),
-    );
     showList();
     offset += PAGE_SIZE;
     fill(
@@ -163,11 +171,10 @@ export async function inboxView({ me }) {
   get("/people/{uid}/questions", { uid: me.uid }).then((found) => {
     questions = found;
     if (found.length) nothing.remove();
-    /** @param {Api.Question} question */
-    const render = (question) => renderQuestion(question, () => navigate());
     const urgent = found.filter(({ room, kind }) => !ABOUT_FILES.includes(kind) && !isCovered(room, kind));
     const later = found.filter(({ kind }) => ABOUT_FILES.includes(kind));
-    fill(waiting, urgent.map(render));
+    const checks = listProposals().map(findCheck);
+    fill(waiting, urgent.filter((question) => !checks.includes(question)).map(render));
     fill(aboutFiles, later.length > 0 && fold(later.map(render), 1));
     showList();
   });

@@ -66,10 +66,17 @@ function findOption(room, { issue, candidate }) {
   return findSubject(listed, candidate);
 }
 
+/** Leave out a question's quotation of the proposal that its room shows. @param {string} text @param {Room} [room] */
+function omitShownProposal(text, room) {
+  const shown = room?.result?.winner?.wording;
+  return shown ? text.split(`“${shown}”\n`).at(-1) : text;
+}
+
 /** @param {Api.Question} question @param {Send} send @param {Room} [room] */
 function renderAnswers(question, send, room) {
   const option = findOption(room, question);
-  const text = option ? withLocalTimes(question.text, [option], room) : question.text;
+  const asked = omitShownProposal(question.text, room);
+  const text = option ? withLocalTimes(asked, [option], room) : asked;
   const field = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = ["limits", "unread"].includes(question.kind) && h("a.button", { href: limitsForm }, "Add a limit");
