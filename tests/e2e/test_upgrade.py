@@ -62,7 +62,8 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> Non
         wait_for(lambda: client.room(room)["status"] == "closed", "Ana's saved vote and Ben's close the room")
         assert get_winner(client.room(room)) == "bowling"
 
-        assert_asked_once_about_release(client)
+        if file == SAVED["0.3.0"]:  # Later versions take the releases with the upload.
+            assert_asked_once_about_release(client)
 
 
 def assert_asked_once_about_release(client: ApiClient) -> None:
