@@ -10,7 +10,8 @@ An issue is one thing to settle:
 - "choice": one or some of several options, which may be times. List the options that the question \
 offers, in its order, except those it rules out. If it leaves them to the group, list none. Never invent an option. \
 A request to rank options is a choice of "one", because its result shows all of them in order. "The top three" is \
-"some", with three seats. An amount or a length, such as a budget, is a choice of "one" too.
+"some", with three seats. An amount or a length, such as a budget, is a choice of "one" too. Dishes that \
+can be served side by side, as at a buffet, are "some", unless the question asks for one.
 - "open_time": a time, where no options are listed.
 - "task": who does something. One issue for each task.
 - "yes_no": whether to carry out one plan, or who comes to one event whose time is not in question.
