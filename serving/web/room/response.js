@@ -24,11 +24,12 @@ export const findLeader = ({ status, isParticipant, result }) =>
   status === "open" && isParticipant && result?.outcome !== "tied" ? result?.winner : null;
 
 /**
- * Whether what leads comes before the ballot. What the mediator has written always does.
+ * Whether what leads comes before the ballot. The mediator's proposal always does, as the ballot would only repeat it.
  * @param {Room} state
  */
 export function isProposed(state) {
-  return Boolean(findLeader(state)) && (state.first_step === "agree" || state.record.written_by === "mediator");
+  const leader = findLeader(state);
+  return Boolean(leader) && (state.first_step === "agree" || Boolean(leader.wording));
 }
 
 /**
