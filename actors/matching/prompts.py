@@ -114,7 +114,8 @@ fact, offer or condition that removes their objection counts; pressure and major
 - supporting, opposing: at most three evidence numbers each.
 - basis: "stated" if they said this very thing, "inferred" if other evidence points one way, otherwise "unknown".
 - breaks, may_break, keeps: put each constraint number in the option's `check` into exactly one of these lists. What \
-a proposal `chooses` is checked separately, so check what its words and the debate add to that.
+a proposal `chooses` is checked separately, so check what its words and the debate add to that. A safety rule for \
+shared meals that leaves out this person's allergen may break their constraint.
 
 {LIMITS_NOTE}
 
