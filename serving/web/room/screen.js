@@ -209,7 +209,7 @@ function createPrivateParts(unfoldBallot) {
     const card = ["voted", "accepted"].includes(state.response) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
-    redraw(parts.questions, [others, state.status], () => others.map(render));
+    redraw(parts.questions, [others, state.status, state.result?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
     if (conflicts.length && state.status === "open") unfoldBallot();
   };
@@ -218,7 +218,8 @@ function createPrivateParts(unfoldBallot) {
     const { me, room_id: id } = state;
     const takesPart = state.isParticipant && isActive(state);
     redraw(parts.notices, [takesPart, state.rounds.length], () => takesPart && renderNotices(me, id));
-    if (takesPart && state.phase !== "done") return;
+    const hasNewResult = state.result?.id !== current?.result?.id; // It can be agreed to during a count too.
+    if (takesPart && state.phase !== "done" && !hasNewResult) return;
     current = state;
     if (!takesPart) return draw(state, []);
     const asked = await get("/people/{uid}/questions", { uid: me.uid, room: id });
