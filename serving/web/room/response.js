@@ -70,7 +70,7 @@ export function renderResponse(state, onObject) {
   if (!isProposed(state)) return actions(button("Agree", sendAgreement), h("small", AGREEMENT_IS_PUBLIC));
   return [
     awaitsReply(state) && h("p.answered", "They have your comment. It is not a vote, so answer once they are done."),
-    state.is_asked_again && h("p.asked-again", ASKED_AGAIN),
+    state.is_asked_again && !awaitsReply(state) && h("p.asked-again", ASKED_AGAIN),
     actions(
       button("Agree", sendAgreement, { class: !state.is_debate_pending && "primary" }),
       button("Object", onObject),
