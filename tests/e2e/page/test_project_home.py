@@ -150,6 +150,6 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
     token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
     assert not client.api.preview_invitation(token=token).needs_approval
     tab.expect_text("All rooms of Home-Guests")
-    tab.expect_text("0 of 5")
+    tab.expect_text("Waiting for 5 people")
     tab.expect_text("Your twin had nothing that it may say")
     tab.check_layout("room-guests")
