@@ -8,10 +8,10 @@ import pytest
 from parley.events.twin import EntriesLinked, PreferenceStated, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import NewEvent
-from parley.profile.time import Availability
 from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
+from parley.profile.time import Availability
 from parley.schedule import Interval
 from tests.unit.actors.world import NOW
 from tests.unit.profile.pair import VALUE, Pair
