@@ -115,7 +115,7 @@ check-locks: .venv/.dev ## Resolve the lock files for macOS and Linux on ARM
 doctor: .venv/.ready ## Check the installation, the stores and the LLM
 	@$(PARLEY) doctor
 
-my-model: .venv/.ready ## Measure the README's results with your LLM, after a cost estimate: ARGS="--sample"
+my-model: .venv/.ready ## Measure the main results with your LLM, after a cost estimate: ARGS="--sample"
 	@$(PY) -m evals my-model $(ARGS)
 
 pictures: .venv/.dev ## Update the screenshots in the docs

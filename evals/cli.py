@@ -399,7 +399,7 @@ def my_model(
     out: Annotated[Path, Option(resolve_path=True, help="Keeps results and responses.")] = Path("out/my-model"),
     as_json: Json = False,
 ) -> None:
-    """Measure the README's results with your LLM, after a cost estimate. An interrupted run resumes."""
+    """Measure the main results with your LLM, after a cost estimate. An interrupted run resumes."""
     from evals.my_model.runner import run
     from evals.my_model.suite import read_suite
 

@@ -36,7 +36,7 @@ real-people:
   sample: 6
   usage: [16, 40000, 700]
   needs: [casino, drawn/real_people/casino.jsonl]
-  note: The README's figure is the mean of six tasks, whose cases we do not distribute. This is one of them, CaSiNo.
+  note: The published figure is the mean of six tasks, whose cases we do not distribute. This is one of them, CaSiNo.
   rows:
     - {label: "Preferences predicted from real people's text (chance: 50%)", family: mean, shows: "{score:.1f}%"}
 
