@@ -97,6 +97,10 @@ class Dispatcher:
 
         The queue would find the next step only at its next poll, a second later.
         """
+        person = args.get("person")
+        if person and not await self._adapters.registry.list_people([person]):
+            return DONE  # It was running while they were erased, and has queued itself again.
+
         deadline = time.monotonic() + _MAX_JOB_S
         while True:
             await self._adapters.llm.refresh()

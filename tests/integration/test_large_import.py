@@ -313,6 +313,11 @@ async def test_an_offline_job_runs_step_after_step_until_its_time_is_up(
     assert await owner.queue.has_waiting() != is_finished
 
 
+async def test_the_job_of_an_erased_person_is_not_retried(harness: TwinHarness) -> None:
+    outcome = await Dispatcher(harness.adapters)(READ_TEXT_TASK, {"person": "erased"})
+    assert not outcome.again
+
+
 async def test_entities_do_not_wait_for_an_llm_to_read_older_messages(owner: Uploader) -> None:
     async def list_tasks(connection: Connection) -> set[str]:
         query = "SELECT task_name FROM procrastinate_jobs WHERE args ->> 'person' = %s"
