@@ -20,7 +20,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
   const renderLimit = (limit) => {
     const isConfirmed = !unconfirmed.includes(limit.id);
     const { source_file, valid_from } = limit.evidence;
-    const age = !isConfirmed && source_file && valid_from && h("small", `noted ${formatDate(valid_from)} `);
+    const age = !isConfirmed && source_file && valid_from && h("small", `(noted ${formatDate(valid_from)}) `);
     return renderEntry(me, limit, reload, [age, !limit.hard && tag("flexible"), " ", markNew(isConfirmed)]);
   };
   /** @param {Api.ValueStatement} sentence */
