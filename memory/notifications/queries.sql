@@ -60,8 +60,8 @@ SELECT id, person, project, stream, kind, created_at, read, attempts FROM notifi
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: count_unread
-SELECT count(DISTINCT (project, stream))
-FROM (SELECT project, stream FROM notifications_of(%(person)s) WHERE NOT read LIMIT 100) unread;
+SELECT count(*)
+FROM (SELECT DISTINCT project, stream FROM notifications_of(%(person)s) WHERE NOT read LIMIT 100) unread;
 
 -- name: mark_read
 UPDATE notification SET read = true

@@ -905,7 +905,7 @@ class Inbox(Model):
     """A page of notifications, newest first."""
 
     unread: int
-    """How many rooms and projects have news, among up to 100 unread notifications."""
+    """How many rooms and projects have news. 100 means that many or more."""
     notifications: list[NotificationOut]
 
 

@@ -58,7 +58,7 @@ class NotificationOut(Schema):
 class Inbox(Schema):
     """A page of notifications, newest first."""
 
-    unread: int = Field(description="How many rooms and projects have news, among up to 100 unread notifications.")
+    unread: int = Field(description="How many rooms and projects have news. 100 means that many or more.")
     notifications: list[NotificationOut]
 
 
