@@ -13,8 +13,12 @@ from parley.records import Value
 
 MAX_MESSAGE_LENGTH = 4000
 
-MessageKind = Literal["comment", "position", "reply"]
-"""A `position` replaces its person's earlier one. Only a twin writes a `reply`."""
+MessageKind = Literal["comment", "position", "reply", "question", "answer", "proposal", "objection"]
+"""People write comments, and a `position` replaces its person's earlier one. The mediator posts a `question` or the
+headline of a `proposal`. A twin posts an `answer` or an `objection` to those, or in a poll a `reply`."""
+
+MEDIATOR = ""
+"""In place of a person's ID: the mediator, or the planner of a plan."""
 
 SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
 """A twin's position is posted, goes only to the mediator until its person sends it, or is not written."""
@@ -31,11 +35,13 @@ class Source(Value):
 
     Attributes:
         is_safety_rule: In a note, it is a hard limit on food or access, which a record may state without its person.
+        is_open: In a note, it is a released `group` entry, which the mediator may repeat.
     """
 
     id: str
     text: str
     is_safety_rule: bool = Field(default=False, exclude_if=lambda is_rule: not is_rule)
+    is_open: bool = Field(default=False, exclude_if=lambda is_open: not is_open)
 
 
 class CandidateStance(Value):
@@ -128,6 +134,7 @@ class Opening(Value):
         importing: The twin is still reading a message or a few files.
         llm_failure: Why there is no position.
         is_absent: The twin was asked, and did not answer.
+        limits_digest: That of the hard limits which the twin knew.
     """
 
     person: PersonId
@@ -138,6 +145,7 @@ class Opening(Value):
     importing: bool = False
     llm_failure: LlmFailure | None = None
     is_absent: bool = False
+    limits_digest: str = ""
 
 
 class Line(Value):

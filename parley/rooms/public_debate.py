@@ -1,0 +1,65 @@
+"""What readers get of a debate. `negotiation.debate.view` builds these types field by field."""
+
+from typing import Literal
+
+from pydantic import Field
+
+from parley.rooms.facts import Facts
+from parley.rooms.outcomes import Question
+from parley.rooms.proposals import LimitKind
+from parley.rooms.public import Public
+
+DebateResponse = Literal["none", "agreed", "objected", "delegated"]
+TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
+
+
+class ShownProposal(Public):
+    """The text that people agree or object to."""
+
+    id: str = Field(description="What an agreement names. It changes with the headline, the decision or its facts.")
+    version: int = Field(description="From 1. It rises with each change of the `id`.")
+    author: Literal["mediator", "planner"]
+    headline: str
+    decision: str = Field(description="Markdown.")
+    explanation: str = Field(description="Reasons, alternatives, dissent, open points and next steps, in Markdown.")
+    facts: Facts
+    fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
+    picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
+    replaces: tuple[str, ...] = Field(description="The IDs of the standing decisions that it ends.")
+    added: tuple[str, ...] = Field(description="Its new lines since you last answered, or else since the last version.")
+    removed: tuple[str, ...] = Field(description="The lines that have gone since then.")
+    is_vetoed: bool = Field(description="It is not possible for somebody.")
+    is_provisional: bool = Field(description="It may not be possible for somebody.")
+
+
+class ImpossibleLine(Public):
+    """A line of a plan, counted from 1, that breaks or may break somebody's limit of this `kind`."""
+
+    number: int
+    text: str
+    kind: LimitKind
+    is_certain: bool
+
+
+class OwnAnswer(Public):
+    """The reader's part in the decision. Nobody else sees it."""
+
+    response: DebateResponse = Field(description="Your answer to the proposal as it stands.")
+    is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
+    twin: TwinView = Field(description="What your twin makes of the proposal.")
+    evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")
+    reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")
+    objection: str = Field(description="What your twin would object, for you to edit and send.")
+    questions: tuple[Question, ...] = Field(description="What you are asked in private.")
+
+
+class PublicDebate(Public):
+    """Where a debate stands."""
+
+    proposal: ShownProposal | None
+    notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
+    has_failed: bool = Field(description="No proposal came about. The organiser can try again, or hold a poll.")
+    is_under_review: bool = Field(description="It is a plan that has yet to be put to the people.")
+    impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner of a plan.")
+    agreed: tuple[str, ...] = Field(description="Who has agreed to the proposal in person.")
+    you: OwnAnswer | None = Field(description="Null unless you take part.")
