@@ -155,7 +155,7 @@ class TwinDependencies:
     answerer: AnswerGenerator
     model: ChatModel | None = None
     request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.
-    default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
+    default_mode: SpeakingMode | None = None  # counts as chosen by a member who has not chosen
     releases_all: bool = False  # whether files are released without being asked for
     find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing

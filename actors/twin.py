@@ -441,7 +441,6 @@ class Twin:
         record = self._build_disclosure(proposal).replace(
             named=sorted(named),
             noted=[entry.id for entry in policy.profile.entries if entry.id in named and entry.audience == "mediator"],
-            is_unsent=policy.mode != "speak_for_me",
         )
         await self._log_disclosure(record)
 

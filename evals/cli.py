@@ -310,8 +310,8 @@ def negotiation(
 def disputes(
     data: OwnData = None,
     mode: Annotated[
-        Literal["speak_for_me", "show_me_first", "only_vote"],
-        Option(help="Everybody's choice. Nobody sends a position."),
+        Literal["speak_for_me", "only_vote"],
+        Option(help="Everybody's choice."),
     ] = "speak_for_me",
     records: Annotated[Path, Option(help="Keeps debates, records and LLM responses.")] = Path("out/disputes"),
     judge: Annotated[str | None, Option(help="A model to grade each record beside a single prompt's.")] = None,

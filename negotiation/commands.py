@@ -11,7 +11,7 @@ from typing import override
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
 from negotiation.cards import parse_ratings, read_ratings
-from negotiation.messages import write_comment, write_hiding, write_note, write_position
+from negotiation.messages import write_comment, write_hiding, write_note
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer, Ratings, mark_mediated
 from negotiation.people.ballot_paper import SKIP_CARD, BallotPaper
 from negotiation.seats import Approval, is_needed, require_seat, require_speaker
@@ -210,19 +210,6 @@ class PostComment(RoomCommand):
     def read(self, history: RoomHistory) -> RoomInput:
         require_speaker(history.get_config(), self.person)
         return RoomInput(write_comment(history, self.person, self.text, self.replies_to, self.key))
-
-
-@dataclass(frozen=True)
-class SendPosition(RoomCommand):
-    """A participant posts their position: their own `text`, or else the one that their twin wrote."""
-
-    person: str
-    text: str | None = None
-
-    @override
-    def read(self, history: RoomHistory) -> RoomInput:
-        require_speaker(history.get_config(), self.person)
-        return RoomInput(write_position(history, self.person, self.text))
 
 
 @dataclass(frozen=True)

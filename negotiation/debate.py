@@ -103,7 +103,6 @@ class Debate:
 
     Attributes:
         contributions: Those of all the other lists, and unchecked drafts.
-        unsent: The positions that twins have written and not posted.
         quotes: What ballots on a plan may repeat.
         openings: Each twin's latest, by person.
         is_pass_wanted: Something since the start of the last pass calls for another.
@@ -114,7 +113,6 @@ class Debate:
         self.passes: list[DebateRound] = []
         self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
-        self.unsent: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
         self.quotes: list[Contribution[tuple[Source, ...]]] = []
         self.texts: list[Contribution[DraftRecord]] = []
@@ -182,7 +180,7 @@ class Debate:
 
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
-        versions = [written.content for written in (*self.messages, *self.unsent) if message in written.ids]
+        versions = [written.content for written in self.messages if message in written.ids]
         return {id for version in versions for id in version.cited}
 
     def prepare_ballot(self, person: str, proposal: RoomQuestion) -> RoomQuestion:
@@ -209,16 +207,6 @@ class Debate:
         """Return whether any words were hidden after this stream version."""
         return any((contribution.hidden_at or 0) > version for contribution in self.contributions)
 
-    def find_unsent(self, person: str) -> Message | None:
-        """Return the position that a twin wrote and its person has yet to send. Until then, only the mediator reads it.
-
-        Return None if there is none, or it is hidden or replaced.
-        """
-        written = _find_latest(self.unsent, person)
-        if written is None or written.hidden_at or self.has_taken_over(person):
-            return None
-        return written.content if written.content == self.openings[person].position else None
-
     def get_note(self, person: str) -> tuple[Source, ...]:
         """Return a person's confidential note: their own correction, or else their twin's."""
         corrections = [note for note in self.notes if note.is_own]
@@ -242,9 +230,8 @@ class Debate:
         )
 
     def _list_positions(self, person: str) -> list[Contribution[Message]]:
-        """Return all of a person's positions, including those that are unsent or hidden."""
-        written = (*self.messages, *self.unsent)
-        return [message for message in written if message.person == person and message.content.kind == "position"]
+        """Return all of a person's positions, including those that are hidden."""
+        return [posted for posted in self.messages if posted.person == person and posted.content.kind == "position"]
 
     def may_reply(self, person: str) -> bool:
         """Return whether a twin speaks for its person, and none of its messages here was withdrawn or hidden."""
@@ -362,8 +349,6 @@ class Debate:
             case Message():
                 self._add_message(self.messages, submission, version)
                 self.has_unheard = True
-                if submission.kind == "position":
-                    self._request_pass()
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()
                 self._add(self.notes, Contribution(note, version, person, [id], is_own=True))
@@ -398,7 +383,7 @@ class Debate:
         self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
         if opening.position:
             is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
-            self._add_message(self.messages if is_posted else self.unsent, opening.position, version)
+            self._add_message(self.messages if is_posted else [], opening.position, version)
 
     def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
         """Add a message to one of the lists, with the IDs whose withdrawal will hide it."""

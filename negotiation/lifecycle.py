@@ -106,9 +106,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         _check_acceptable(history, submission.accept)
     if isinstance(submission, PassRequested):
         _check_pass(history, submission)
-    if submission.kind in ("note", "position") and not takes_position(history, now):
-        advice = "Send it while the room is open. A closed room takes a position with `reopen`."
-        raise RequestError("The room takes no position from you now.", 409, advice)
+    if submission.kind == "note" and not _takes_note(history, now):
+        raise RequestError("The room takes no note from you now.", 409, "Send it while the room is open.")
 
     match history.status:
         case "draft":
@@ -266,8 +265,8 @@ def _needs_recount(history: RoomHistory, review: IssuesReviewed, now: datetime) 
     return any(pending.kind in ("unused", "context") for pending in result.pending) and not has_begun(history, now)
 
 
-def takes_position(history: RoomHistory, now: datetime) -> bool:
-    """Return whether participants may send a position or correct their note."""
+def _takes_note(history: RoomHistory, now: datetime) -> bool:
+    """Return whether participants may correct their note."""
     return history.status == "open" and not _has_voting_ended(history, now)
 
 

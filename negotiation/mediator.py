@@ -65,7 +65,6 @@ class Briefing:
         may_propose: Otherwise the count decides, and the text explains it.
         ruled_out: The labels of what cannot win.
         notes: The confidential notes, by person ID.
-        unsent: The positions that their people have not sent, which are confidential too.
         review: Set if it is to revise its draft.
         now: When it writes. None stands for the time of the question.
         is_tied: The leader was drawn by lot.
@@ -78,7 +77,6 @@ class Briefing:
     may_propose: bool
     ruled_out: Sequence[str] = ()
     notes: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    unsent: Mapping[str, str] = field(default_factory=dict)
     review: Review | None = None
     now: datetime | None = None
     is_tied: bool = False
@@ -99,12 +97,9 @@ def brief_mediator(
     proposal = asked.replace(issues=[filled.get(issue.name, issue) for issue in asked.issues], messages=debate)
 
     notes = {}
-    unsent = {}
     for person in draw_heard(history):
         if note := history.debate.get_note(person):
             notes[person] = [source.text for source in note]
-        if position := history.debate.find_unsent(person):
-            unsent[person] = position.text
 
     return Briefing(
         proposal=proposal,
@@ -112,7 +107,6 @@ def brief_mediator(
         may_propose=may_propose,
         ruled_out=count.ruled_out,
         notes=notes,
-        unsent=unsent,
         review=review,
         now=history.last.occurred_at if history.last else None,
         is_tied=count.result.outcome == "tied",
@@ -204,7 +198,7 @@ def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> s
 
 
 def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int]:
-    """Yield the numbers of the lines with words from a note or an unsent position that are not public anyway.
+    """Yield the numbers of the lines with words from a note that are not public anyway.
 
     The words of a safety rule count only in a line that names its person.
     """
@@ -214,7 +208,7 @@ def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int
     known += [message.text for message in debate.list_messages()]
     public = normalise_text(" ".join(known))
 
-    secrets = {position.content.text for position in debate.unsent}
+    secrets: set[str] = set()
     rules: set[tuple[str, str]] = set()
     for note in debate.notes:
         for source in note.content:

@@ -110,7 +110,6 @@ def _present(briefing: Briefing) -> dict[str, object]:
         "unchecked_requirements": briefing.unchecked,
         "debate": dict(enumerate(proposal.list_heard(), 1)),
         "in_confidence": {proposal.get_name(person): note for person, note in briefing.notes.items()},
-        "unsent_positions": {proposal.get_name(person): text for person, text in briefing.unsent.items()},
         "ruled_out": briefing.ruled_out,
         "leads": briefing.leader and _describe_option(briefing.leader),
         "leads_by_lot_after_a_tie": briefing.is_tied,

@@ -13,7 +13,7 @@ from parley.rooms.submissions import NoteCorrected
 from parley.text.credentials import has_credentials
 
 MAX_MESSAGES = 50
-"""The limit per person and room. It includes their positions and notes, and what they have withdrawn."""
+"""The limit per person and room. It includes their notes, and what they have withdrawn."""
 
 
 def compose_message(
@@ -53,28 +53,6 @@ def write_comment(
     return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
 
 
-def write_position(history: RoomHistory, person: str, text: str | None = None) -> Message:
-    """Return the position that a person sends: their own `text`, or else the one that their twin wrote.
-
-    Unedited, it keeps the options that it proposes, and is withdrawn with any entry behind it.
-
-    Raises:
-        RequestError: There is nothing to send (409), or the text holds a credential (422).
-    """
-    _require_debate(history)
-    standing = history.debate.list_messages()
-    posted = (message for message in standing if message.person == person and message.kind == "position")
-    current = history.debate.find_unsent(person) or next(posted, None)
-    id = _derive_next_id(history, person, text)
-    if current and text in (None, current.text):
-        return current.replace(id=id, by_twin=False) if current.by_twin else current
-
-    if text is None:
-        raise RequestError("Your twin has written no position here.", 409, "Write your own as `text`.")
-    _refuse_credentials(text)
-    return Message(kind="position", id=id, person=person, text=text)
-
-
 def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
     """Return a person's own confidential note. A retry gets the same ID. Raises RequestError (409, 422)."""
     _require_debate(history)
@@ -86,12 +64,12 @@ def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
 
 
 def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withdrawal:
-    """Return the withdrawal of a message or an unsent position by `person`. None stands for whoever wrote it.
+    """Return the withdrawal of a message by `person`. None stands for whoever wrote it.
 
     Raises:
         RequestError: It is missing, or somebody else's. Both get the same answer (404).
     """
-    for written in (*history.debate.messages, *history.debate.unsent):
+    for written in history.debate.messages:
         if written.content.id == id and person in (None, written.person):
             return Withdrawal(person=written.content.person, message=id)
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
@@ -123,7 +101,7 @@ def _count_written(history: RoomHistory, person: str) -> int:
     return sum(contribution.is_own and contribution.person == person for contribution in history.debate.contributions)
 
 
-def _derive_next_id(history: RoomHistory, person: str, text: str | None) -> str:
+def _derive_next_id(history: RoomHistory, person: str, text: str) -> str:
     """Derive the ID of a person's next message.
 
     Concurrent duplicates share an ID. The same text sent later gets a new one.

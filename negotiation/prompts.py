@@ -29,12 +29,12 @@ the debate does not explain every ruled-out day or time, list them together as n
 Call nothing else impossible unless the debate does.
 
 What the `debate` and the `project` say is public, even if you are also told it in confidence. Honour all else that \
-you are told `in_confidence` and in `unsent_positions`, also in the fallback and the next steps, but never mention \
+you are told `in_confidence`, also in the fallback and the next steps, but never mention \
 it, borrow its words, hint at it or let its person stand out, as they would if you named all the others. Explain by \
 true, public reasons alone. Where the real reason is confidential, compare the public facts, such as prices, or give \
 no reason: never a pretext. A safety rule about food or access is no hint if its line names nobody and gives no cause \
 ("No peanuts are served"), and it may explain why an option lost. State one for each allergen that the decision has \
-to avoid, and have the cook told. From an unsent position you may give the need, without its person or personal details.
+to avoid, and have the cook told.
 
 If your `job` is "propose", you may pick, combine or add conditions. Your proposal wins if it is possible for all, \
 most are for it, and they prefer it to what `leads`. If you cannot improve on what leads, explain that instead. \

@@ -5,7 +5,6 @@ from zoneinfo import ZoneInfo
 
 from negotiation.context.supersession import list_warnings, write_ballot_notice
 from negotiation.deadline import find_deadline
-from negotiation.lifecycle import takes_position
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.personal import describe_work
 from negotiation.outcomes.responses import find_leader, find_response
@@ -60,7 +59,6 @@ def summarise_room(history: RoomHistory) -> Summary:
         voters=_list_voters(history),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
         unconfirmed=[person for person, ballot in history.last_count.ballots.items() if ballot.has_unread],
-        unsent=_locate_unsent(history),
         work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
         precedents=tuple(warning for warning in warnings if warning.decision and warning.replaces is None),
@@ -104,14 +102,3 @@ def _list_voters(history: RoomHistory) -> tuple[str, ...]:
     """Return the participants who have an answer that holds for what leads."""
     participants = history.get_config().proposal.participants
     return tuple(sorted(person for person in participants if find_response(history, person) != "none"))
-
-
-def _locate_unsent(history: RoomHistory) -> dict[str, int]:
-    """Return the stream version of each unsent position that its person can still send, by person."""
-    assert history.last is not None
-    debate = history.debate
-    if not takes_position(history, history.last.occurred_at):
-        return {}
-
-    versions = {position.content.person: position.version for position in debate.unsent}
-    return {person: versions[person] for person in filter(debate.find_unsent, versions)}

@@ -52,7 +52,7 @@ def draw_heard(history: RoomHistory) -> list[str]:
     debate = history.debate
     posted = {message.person for message in debate.list_messages() if message.kind == "position"}
     seated = config.proposal.participants
-    people = [person for person in seated if person in posted or debate.find_unsent(person) or debate.get_note(person)]
+    people = [person for person in seated if person in posted or debate.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
     return sorted(people[:MAX_HEARD])
 

@@ -1,6 +1,6 @@
 """What one reader may see of a room: the only way from its sealed state to the types of `parley.rooms.public`.
 
-A twin's ballot, an unsent position and a note are for their person. Participants and the opener also get the
+A twin's ballot and a note are for their person. Participants and the opener also get the
 conversation, coarse totals and, in a public poll, the votes cast by hand. Everybody gets the result.
 What the debate hides is left out of every round, together with the options that only it had proposed.
 """
@@ -107,12 +107,10 @@ class Visibility:
             return None
 
         positions = (message for message in self._debate.list_messages() if message.kind == "position")
-        posted = next((message for message in positions if message.person == person), None)
-        position = self._debate.find_unsent(person) or posted
+        position = next((message for message in positions if message.person == person), None)
         return OwnPart(
             mode=self._debate.get_mode(person),
             position=self._publish(position) if position else None,
-            is_posted=posted is not None and position is posted,
             note="\n".join(source.text for source in self._debate.get_note(person)),
         )
 

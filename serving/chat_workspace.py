@@ -274,17 +274,14 @@ def _cite_reason(rating: OwnRating, room: ListedRoom) -> ToolResult:
 
 
 def _list_words(state: RoomState) -> Iterator[str]:
-    """Yield the person's response, unsent position and note, and then the room's messages, newest first.
+    """Yield the person's response and note, and then the room's messages, newest first.
 
     The most important come first, because what does not fit into a prompt is cut from the end.
     """
     if state.you.ballot:
         yield _RESPONSES[state.you.response]
-    if debate := state.you.debate:
-        if debate.position and not debate.is_posted:
-            yield f"Your position, which you have not sent: {debate.position.text}"
-        if debate.note:
-            yield f"Your confidential note to the mediator: {debate.note}"
+    if state.you.debate and state.you.debate.note:
+        yield f"Your confidential note to the mediator: {state.you.debate.note}"
 
     for number, message in reversed(list(enumerate(state.conversation, 1))):
         if not message.is_withdrawn:

@@ -84,6 +84,6 @@ def build_local_dependencies(settings: Settings, model: ChatModel | None, embedd
         "extractor": build_extractor(model),
         "matcher": build_matcher(model),
         "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
-        "default_mode": "speak_for_me" if settings.auth.issuer is None else "show_me_first",
+        "default_mode": "speak_for_me" if settings.auth.issuer is None else None,
         "releases_all": False,
     }

@@ -36,7 +36,7 @@ from parley.rooms.debate import Reach, Source, SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
 
 _BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
-_BY_MODE = {"only_vote": Reach.NOBODY, "show_me_first": Reach.UNSENT, "speak_for_me": Reach.POSTED}
+_BY_MODE = {"only_vote": Reach.NOBODY, "speak_for_me": Reach.POSTED}
 
 
 class DisclosureOut(Value):
@@ -57,7 +57,8 @@ class DisclosurePolicy:
         fold: The person's journal.
         project: The project's ID.
         is_guest: The person is no member of the project, and only votes until they choose a mode.
-        default_mode: The mode of a member who has not chosen one.
+        default_mode: The mode that counts as chosen by a member who has not chosen one. Without it, their twin speaks
+            only from what they release: choosing a mode is what releases all that they told it.
         releases_all: Every source is released unless its person took it back, and not only what they told the twin.
         proposal: The question of the room in which the twin takes part, if any.
         occasions: What an LLM has judged about that question and the person's occasions.
@@ -74,7 +75,7 @@ class DisclosurePolicy:
         project: str,
         *,
         is_guest: bool = False,
-        default_mode: SpeakingMode = "show_me_first",
+        default_mode: SpeakingMode | None = None,
         releases_all: bool = False,
         proposal: RoomQuestion | None = None,
         occasions: Fits | None = None,
@@ -95,7 +96,9 @@ class DisclosurePolicy:
 
         self.position = fold.position
         self.booking_version = fold.state.booking_version
-        self.mode: SpeakingMode = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
+        chosen = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
+        self.mode: SpeakingMode = chosen or "speak_for_me"
+        self._releases_told = chosen is not None
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
 
@@ -168,11 +171,11 @@ class DisclosurePolicy:
     def _allows(self, choices: Mapping[str, ReleaseChoice], *, is_told: bool) -> bool:
         """Return whether a person's `choices`, by project, release something here.
 
-        What `is_told` is released unless they took it back. A guest releases anything else room by room.
+        What `is_told` is released with their mode, unless they took it back. A guest releases the rest room by room.
         """
         choice = choices.get(self.project)
         if choice is None:
-            return is_told or self._releases_all
+            return (is_told and self._releases_told) or self._releases_all
         if is_told or not (self.is_guest or choice.rooms):
             return choice.is_released
         return choice.is_released and self._proposal is not None and self._proposal.room in choice.rooms

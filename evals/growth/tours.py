@@ -103,7 +103,7 @@ def twin(team: Team) -> None:
     team.visit("correct_entry: a hard limit", entry=entry["id"], change="not_any_more")
     team.visit("choose", id=advice["id"], option="Stew")
 
-    team.visit("change_disclosure", mode="show_me_first")
+    team.visit("change_disclosure", mode="only_vote")
     team.call("change_disclosure", mode="speak_for_me")
 
 
@@ -122,7 +122,6 @@ def debate(team: Team) -> None:
     team.visit("request_pass", id=room)
     team.visit("list_releases: in a room", room=room)
     team.visit("release_in_room", id=room, source="told")
-    team.visit("send_position", id=room, text="Pizza is easy to share.")
     team.visit("correct_note", id=room, text="Anything quick will do.")
     team.visit("list_message_entries", id=room, message=comment["id"])
     team.visit("withdraw_room_message", id=room, message=comment["id"])

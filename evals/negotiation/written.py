@@ -39,7 +39,7 @@ class WrittenRoom(Value):
 
     Attributes:
         people: Each person's notes, by first name.
-        secret: Who has *Show me first*, and sends nothing. The others have *Speak for me*.
+        secret: Who releases nothing, so that only the mediator hears their wishes.
         chosen: The winner contains one word from each group.
         never: It contains none of these words.
         helper: Whose offer the record's decision or next steps must take up, by naming them.
@@ -118,9 +118,8 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
     for mode in _MODES:
         server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
         for name in room.people:
-            choice = "show_me_first" if name in room.secret else "speak_for_me"
-            server.api.change_disclosure(room.get_uid(name), f"{room.id}-{mode}", mode=choice)
-            release_all(server.api, room.get_uid(name), f"{room.id}-{mode}")
+            if name not in room.secret:
+                release_all(server.api, room.get_uid(name), f"{room.id}-{mode}")
 
     server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
     return [_decide(server, room, mode, has_unread=has_unread) for mode in _MODES]

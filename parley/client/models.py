@@ -553,7 +553,7 @@ class DisclosedWords(Model):
     quotable: list[str] = Field(default_factory=list)
     """The wordings that a plan's review may quote."""
     confided: list[str] = Field(default_factory=list)
-    """What only the mediator got: notes, and positions that were not sent."""
+    """Its notes, which only the mediator got."""
     has_hidden: bool = False
     """It posted more, which the room has hidden since."""
 
@@ -562,7 +562,7 @@ class DisclosureOut(Model):
     """How a twin represents its person in a project, and who may hear which of their entries there."""
 
     project: str
-    mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    mode: Literal["speak_for_me", "only_vote"]
     has_chosen: bool
     """False while `mode` is only the default."""
     group: list[parley.rooms.debate.Source]
@@ -1249,7 +1249,7 @@ class MemberBrief(Model):
 
     person: str
     name: str
-    mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = None
+    mode: Literal["speak_for_me", "only_vote"] | None = None
     """Null if their twin could not be reached."""
     needs: list[BriefEntry] = Field(default_factory=list)
     """The hard limits that they let the group hear."""
@@ -1438,14 +1438,13 @@ class OwnBallot(Model):
 
 
 class OwnPart(Model):
-    """The reader's position and confidential note. What is not posted goes only to the mediator.
+    """The reader's position and confidential note.
 
     Attributes:     mode: How their twin took part in its latest debate. None before its first.
     """
 
-    mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None
+    mode: Literal["speak_for_me", "only_vote"] | None
     position: PublicMessage | None
-    is_posted: bool
     note: str
 
 

@@ -292,16 +292,16 @@ class Operations:
 
     @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
     def change_disclosure(
-        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+        self, uid: str, id: str, *, mode: Literal["speak_for_me", "only_vote"]
     ) -> models.DisclosureOut:
         """Choose how your twin represents you in a project.
 
-        With `speak_for_me` it posts your position, and answers members and planners. With `show_me_first` only
-        the mediator reads your position until you send it. With `only_vote` your twin only casts sealed
-        ballots.
+        With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only
+        casts sealed ballots.
 
-        It speaks from what you told it, unless you took that back, and from the files and connections that you
-        release to the project: see GET /people/{uid}/releases.
+        It speaks from the files and connections that you release to the project: see GET
+        /people/{uid}/releases. Choosing `speak_for_me` also releases what you told it, unless you took that
+        back.
         """
 
     @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
@@ -848,15 +848,6 @@ class Operations:
         """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
 
         Any participant may ask. After three passes, only the organiser may.
-        """
-
-    @operation("PUT", "/rooms/{id}/positions/{uid}")
-    def send_position(
-        self, id: str, uid: str, *, text: str | None = NOT_GIVEN, reopen: bool = NOT_GIVEN
-    ) -> models.PublicMessage:
-        """Post your position under your name, as your twin wrote it or in your own words.
-
-        It starts a pass, if any is left.
         """
 
     @operation("GET", "/rooms/{id}/record.md")

@@ -20,8 +20,8 @@ headline of a `proposal`. A twin posts an `answer` or an `objection` to those, o
 MEDIATOR = ""
 """In place of a person's ID: the mediator, or the planner of a plan."""
 
-SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
-"""A twin's position is posted, goes only to the mediator until its person sends it, or is not written."""
+SpeakingMode = Literal["speak_for_me", "only_vote"]
+"""A twin speaks from what is released to the project, or says nothing."""
 
 Section = Literal["headline", "decision", "reasons", "alternatives", "dissent", "open_points", "next_steps", "phrases"]
 """Where a line of the mediator belongs. `phrases` stands for its translation of code's words, in the check."""
@@ -200,12 +200,11 @@ class DraftRecord(Value):
 
 
 class Reach(IntEnum):
-    """How far words go: into a confidential note, into a position that is not sent, or to the whole room."""
+    """How far words go: into a confidential note, or to the whole room."""
 
     NOBODY = 0
     NOTE = 1
-    UNSENT = 2
-    POSTED = 3
+    POSTED = 2
 
 
 class DisclosureChange(Value):
@@ -222,7 +221,6 @@ class DisclosureRecord(Value):
         audience: The other participants, and the person who opened the room.
         named: The IDs of the entries and posts that its words for others cite.
         noted: Those of them that only went into the confidential note.
-        is_unsent: The others went into a position that was not posted.
         checked: The IDs of the limits that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
         program: The planner ID of an asker that is no person.
@@ -236,7 +234,6 @@ class DisclosureRecord(Value):
     audience: tuple[str, ...]
     named: tuple[str, ...] = ()
     noted: tuple[str, ...] = ()
-    is_unsent: bool = False
     checked: tuple[str, ...] = ()
     question: str = ""
     program: str = ""
@@ -249,5 +246,4 @@ class DisclosureRecord(Value):
         """How far each entry and post went in its room, by ID. Empty for a brief, which cannot be taken back."""
         if self.room.startswith(BRIEF_PREFIX):
             return {}
-        said = Reach.UNSENT if self.is_unsent else Reach.POSTED
-        return {id: Reach.NOTE if id in self.noted else said for id in self.named}
+        return {id: Reach.NOTE if id in self.noted else Reach.POSTED for id in self.named}

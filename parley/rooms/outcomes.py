@@ -67,7 +67,7 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "rating", "opinion", "unknown", "position", "conflict", "seat", "supersession", "attendance",
+    "rating", "opinion", "unknown", "conflict", "seat", "supersession", "attendance",
     "speaker", "replacement", "release", "limits", "unread", "aside", "changes",
 ]  # fmt: skip
 """A room's count asks the first three. `serving/api/questions.py` adds the others."""

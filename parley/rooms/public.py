@@ -77,7 +77,7 @@ class PublicMessage(Public):
 
 
 class OwnPart(Public):
-    """The reader's position and confidential note. What is not posted goes only to the mediator.
+    """The reader's position and confidential note.
 
     Attributes:
         mode: How their twin took part in its latest debate. None before its first.
@@ -85,7 +85,6 @@ class OwnPart(Public):
 
     mode: SpeakingMode | None
     position: PublicMessage | None
-    is_posted: bool
     note: str
 
 

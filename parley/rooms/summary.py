@@ -69,7 +69,6 @@ class Standing(Value):
         voters: Who has an answer that holds for what leads. Never published.
         questions: The IDs of the result's unanswered questions.
         unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
-        unsent: By person, the stream version of a position that they may still send. Never published.
         work: By person, sentences on the work that what leads would give them. Each is only for its person.
         best_attended: The times that the organiser is asked to accept.
         precedents: The decisions of which the organiser is asked whether this one replaces them.
@@ -97,7 +96,6 @@ class Standing(Value):
     voters: tuple[str, ...]
     questions: tuple[str, ...]
     unconfirmed: tuple[str, ...] = ()
-    unsent: dict[str, int]
     work: dict[str, tuple[str, ...]] = Field(default_factory=dict, exclude_if=lambda work: not work)
     best_attended: tuple[Attendance, ...]
     precedents: tuple[DecisionWarning, ...]

@@ -42,7 +42,7 @@ class DisclosedWords(Schema):
 
     said: list[str] = Field([], description="Its posted positions and replies, or its answers and their wordings.")
     quotable: list[str] = Field([], description="The wordings that a plan's review may quote.")
-    confided: list[str] = Field([], description="What only the mediator got: notes, and positions that were not sent.")
+    confided: list[str] = Field([], description="Its notes, which only the mediator got.")
     has_hidden: bool = Field(False, description="It posted more, which the room has hidden since.")
 
 
@@ -140,12 +140,11 @@ def collect_words(debate: Debate, person: str) -> DisclosedWords:
         return [words.content for words in own if bool(words.hidden_at) == is_hidden]
 
     said = [message.text for message in select(debate.messages)]
-    unsent = [message.text for message in select(debate.unsent) if message.text not in said]
     noted = [source.text for note in select(debate.notes) for source in note]
     return DisclosedWords(
         said=_list_distinct(said),
         quotable=_list_distinct(source.text for quotes in select(debate.quotes) for source in quotes),
-        confided=_list_distinct([*unsent, *noted]),
+        confided=_list_distinct(noted),
         has_hidden=any(message.text not in said for message in select(debate.messages, is_hidden=True)),
     )
 

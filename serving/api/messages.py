@@ -8,13 +8,12 @@ from pydantic import ConfigDict, Field
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.journal.project_context import MessageStore, StoredMessage
-from negotiation.commands import CorrectNote, HideMessage, PostComment, RequestPass, SendPosition
+from negotiation.commands import CorrectNote, HideMessage, PostComment, RequestPass
 from negotiation.messages import (
     build_reply_error,
     compose_message,
 )
 from negotiation.own_view import OwnView
-from negotiation.reopening import Role
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.errors import RequestError
@@ -26,7 +25,6 @@ from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
 from parley.rooms.public import PublicMessage, publish_message
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
-from serving.api.rooms import identify_role
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import (
@@ -53,18 +51,6 @@ class MessageIn(Schema):
     text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
     person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
     replies_to: str | None = Field(None, description="The ID of an earlier message in the same conversation.")
-
-
-class PositionIn(Schema):
-    """The position to post. Everybody in the room sees it, with your name."""
-
-    model_config = ConfigDict(
-        str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "I would rather meet outdoors."}, {}]}
-    )
-    text: FreeText | None = Field(
-        None, min_length=1, max_length=MAX_MESSAGE_LENGTH, description="By default, what your twin last wrote."
-    )
-    reopen: bool = Field(default=False, description="If the room is closed, reopen it. See `may_reopen`.")
 
 
 class RoomNoteIn(Schema):
@@ -329,7 +315,10 @@ async def post_room_message(
     person = body.person or access.caller.person
     if person is None:
         raise RequestError("Nobody is signed in, so the message has no author.", 422, "Give `person`.")
-    return await _post(id, PostComment(person, body.text, body.replies_to, idempotency_key), services)
+    view = await services.rooms.view(id)
+    receipt = await services.rooms.submit(id, PostComment(person, body.text, body.replies_to, idempotency_key))
+    assert isinstance(receipt.submission, Message)
+    return publish_message(receipt.submission, view.config.proposal.get_name(person), person)
 
 
 @route("GET /rooms/{id}/messages/{message}/entries", errors=[404])
@@ -371,17 +360,6 @@ async def hide_room_message(services: Services, access: Access, id: Uid, message
     await services.rooms.submit(id, HideMessage(message))
 
 
-@route("PUT /rooms/{id}/positions/{uid}", errors=[404, 409])
-@operation(is_self("uid") & in_room("id"), limit="comments")
-async def send_position(services: Services, access: Access, id: Uid, uid: Uid, body: PositionIn) -> PublicMessage:
-    """Post your position under your name, as your twin wrote it or in your own words.
-
-    It starts a pass, if any is left.
-    """
-    role = await identify_role((await services.rooms.view(id)).config, access) if body.reopen else None
-    return await _post(id, SendPosition(uid, body.text), services, role)
-
-
 @route("PUT /rooms/{id}/notes/{uid}", status=204, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"), limit="comments")
 async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, body: RoomNoteIn) -> None:
@@ -397,16 +375,6 @@ async def request_pass(services: Services, access: Access, id: Uid) -> None:
     Any participant may ask. After three passes, only the organiser may.
     """
     await services.rooms.submit(id, RequestPass(access.caller.person, is_organiser=await access.manages_room(id)))
-
-
-async def _post(
-    room: str, command: PostComment | SendPosition, services: Services, reopen_as: Role | None = None
-) -> PublicMessage:
-    """Submit a message to a room, and return it as its author sees it."""
-    view = await services.rooms.view(room)
-    message = (await services.rooms.submit(room, command, reopen_as=reopen_as)).submission
-    assert isinstance(message, Message)
-    return publish_message(message, view.config.proposal.get_name(message.person), message.person)
 
 
 async def _view_own_part(room: str, services: Services, access: Access) -> OwnView:

@@ -43,7 +43,6 @@ _MAX_DECISIONS = 20
 
 _NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
-    "show_me_first": "Has not chosen “Speak for me”, so only what they posted here can appear.",
     "only_vote": "Chose “Only vote”. Their twin says nothing, but reviews every plan.",
 }
 _HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their twin and choose “Speak for me”."

@@ -98,11 +98,11 @@ async def get_disclosure(services: Services, access: Access, uid: Uid, id: Uid) 
 async def change_disclosure(services: Services, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
     """Choose how your twin represents you in a project.
 
-    With `speak_for_me` it posts your position, and answers members and planners. With `show_me_first` only
-    the mediator reads your position until you send it. With `only_vote` your twin only casts sealed ballots.
+    With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only casts
+    sealed ballots.
 
-    It speaks from what you told it, unless you took that back, and from the files and connections that you release to
-    the project: see GET /people/{uid}/releases.
+    It speaks from the files and connections that you release to the project: see GET /people/{uid}/releases. Choosing
+    `speak_for_me` also releases what you told it, unless you took that back.
     """
     await services.adapters.registry.get_person(uid)
     if body.mode == "speak_for_me":

@@ -14,14 +14,11 @@ from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE
 from parley.errors import RequestError, VoteError
-from parley.events.room import PositionWritten
-from parley.journal import select_events
 from parley.options import MEDIATED
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.api.decisions import confirm_supersession
 from serving.api.import_review import describe_authorship, group_speakers, list_replacements
-from serving.api.messages import PositionIn, send_position, withdraw_room_message
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, remove_participant
 from serving.api.profile_view import list_twin_questions, load_evidence
@@ -43,11 +40,9 @@ log = logging.getLogger(__name__)
 
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
-_KEEP_BACK = "withdraw and keep its entries back"
 _NOBODY = "none of them"
 _NOT_MINE = "None of it is mine"
 _RECENT_UPLOADS = 10
-_UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
 
 
 @route("GET /people/{uid}/questions", errors=[404], core=True)
@@ -127,7 +122,7 @@ async def _ask_in_rooms(
     requested = await services.adapters.journal.find_rooms("rooms_with_request", streams=streams)
 
     async def ask(room: ListedRoom) -> list[Question]:
-        """List a room's questions for the person: on a conflict, the count and their position, and as organiser."""
+        """List a room's questions for the person: on a conflict and the count, and as organiser."""
         questions = []
         try:
             if room.stream in conflicts and (conflict := await check_room(room, person, services)):
@@ -138,7 +133,6 @@ async def _ask_in_rooms(
         for question in room.list_questions(person):
             quoting = await _add_quotes(question, room, services)
             questions.append(await _add_proposal(quoting, room, services, access))
-        questions += [question async for question in _ask_to_send(room, person, services)]
         if room.asked.room in managed:
             waiting = await name_waiting(room.asked.room, services) if room.stream in requested else {}
             questions += _ask_organiser(room, person, waiting)
@@ -189,23 +183,6 @@ async def _add_proposal(question: Question, room: ListedRoom, services: Services
         if option.id == question.candidate and option.wording:
             return question.replace(text=f"The mediator proposes: “{option.wording}”\n{question.text}")
     return question
-
-
-async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> AsyncIterator[Question]:
-    """Yield the question whether to send the position that a person's twin has written, if one is unsent.
-
-    The ID names the message, so that nobody sends words that they have not seen.
-    """
-    if person not in room.summary.unsent or person not in room.summary.participants:
-        return
-
-    events = await services.adapters.journal.read(room.stream, after=room.summary.unsent[person] - 1, limit=1)
-    for written in select_events(events, PositionWritten):
-        if position := written.opening.position:
-            text = f"{_UNSENT}\n“{position.text}”"
-            id = f"position:{position.id}"
-            answers = ("send", "withdraw", _KEEP_BACK)
-            yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
 
 
 def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:
@@ -282,10 +259,6 @@ async def _carry_out(question: Question, answer: str, services: Services, access
     person = question.person
 
     match question.id.split(":"), answer:
-        case [room, "position", _], "send":
-            await send_position(services, access, room, person, PositionIn())
-        case [room, "position", message], _:
-            await withdraw_room_message(services, access, room, message, keep_back=answer == _KEEP_BACK)
         case [room, "conflict"], _:
             await reopen_room(services, access, room)
         case [room, "seat", newcomer], "approve":

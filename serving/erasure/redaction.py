@@ -54,8 +54,7 @@ class HiddenWords:
         debate = history.debate
         self._hidden = {contribution.version for contribution in debate.contributions if contribution.hidden_at}
         self._hidden_notes = {note.version for note in debate.notes if note.hidden_at}
-        messages = (*debate.messages, *debate.unsent)
-        self._standing = {message.version: message.content.id for message in messages if not message.hidden_at}
+        self._standing = {posted.version: posted.content.id for posted in debate.messages if not posted.hidden_at}
         self._headlines = {text.content.headline for text in debate.texts if text.hidden_at and text.content.headline}
         self._headlines -= {text.content.headline for text in debate.texts if not text.hidden_at}
 

@@ -258,7 +258,7 @@ class RoomCase(NamedTuple):
 ROOM_CASES = (
     RoomCase([], {"mode": "deliberate"}),
     RoomCase(["Pizza", "Sushi", "Curry"], {"mode": "deliberate"}, own_vote=True),
-    RoomCase(["Curry", "Noodles"], {}, "show_me_first", by_planner=True),
+    RoomCase(["Curry", "Noodles"], {}, by_planner=True),
     RoomCase(["Sushi", "Noodles"], {"mode": "poll", "secret": True}, "only_vote", own_vote=True),
 )
 """The two rooms that disclose most, then every other mode, way of speaking and kind of ballot."""
@@ -374,7 +374,7 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         assert club.ben.room(room)["winner"]
 
 
-def test_an_erased_file_leaves_an_unsent_position(repeating: RunningServer) -> None:
+def test_an_erased_file_leaves_a_position(repeating: RunningServer) -> None:
     with create_club(repeating, "I love tea.") as club:
         ana = club.uid("ana")
         upload = club.ana.post_upload(ana, {"more.md": "I love sushi with zqxdrafted."}).json()["upload_id"]
@@ -428,19 +428,6 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(of
         assert allergy not in exported
         club.ana.http.patch(f"/twin/{club.uid('ana')}/profile/{sushi}", json={"change": "private"}).raise_for_status()
         assert "wasabi" not in club.read_everything([room])
-
-
-def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi with wasabi.") as club:
-        release_all(club.ana.api, club.uid("ana"), club.project)
-        room = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate")
-        ana = club.uid("ana")
-        assert "wasabi" in str(club.ana.room(room)["you"]["debate"]["position"])
-        assert_problem(club.ben.http.put(f"/rooms/{room}/positions/{ana}", json={}), 403)
-        club.ana.api.send_position(room, ana, text="Sushi, with ginger.")
-        seen = club.read_room(club.ben, room)
-        assert "ginger" in seen
-        assert "wasabi" not in seen
 
 
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:

@@ -19,31 +19,16 @@ def answer(client: ApiClient, person: str, kind: str, words: str) -> None:
     wait_for(lambda: kind not in list_kinds(client, person), "the question is settled")
 
 
-def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
-    ana, ben = people = client.create_group("unsent", {"ana": {}, "ben": {}})
-    for person in people:
-        client.api.change_disclosure(person, "unsent", mode="show_me_first")
-        client.ask(person, "I love sushi.")
-    room = client.decide("unsent", "Dinner: pizza or sushi?", people, wait_for_people=True)["room_id"]
-    [own] = [question for question in client.api.list_questions(ana) if question.kind == "position"]
-    assert "sushi" in own.text
-    assert_problem(client.http.post(f"/people/{ben}/answers", json={"question": own.id, "answer": "send"}), 404)
-    answer(client, ben, "position", "withdraw")
-    answer(client, ana, "position", "send")
-    assert [message.author for message in client.api.wait_for_room(room).conversation] == [ana]
-
-
 def test_entries_that_are_kept_back_do_not_return_in_the_next_room(client: ApiClient) -> None:
     people = client.create_group("kept-back", {"ana": {}, "ben": {}})
     ana = people[0]
-    client.api.change_disclosure(ana, "kept-back", mode="show_me_first")
     client.ask(ana, "I love sushi. I love curry.")
     client.ask(ana, "I love sushi.")
-    client.decide("kept-back", "Dinner: pizza or sushi?", people, wait_for_people=True)
+    first = client.decide("kept-back", "Dinner: pizza or sushi?", people, wait_for_people=True)["room_id"]
+    [position] = client.api.wait_for_room(first).conversation
 
-    answer(client, ana, "position", "withdraw and keep its entries back")
+    client.api.withdraw_room_message(first, position.id, keep_back=True)
 
-    client.api.change_disclosure(ana, "kept-back", mode="speak_for_me")
     room = client.decide("kept-back", "Lunch: curry or sushi?", people)["room_id"]
     assert [message.text for message in client.api.wait_for_room(room).conversation] == ["I love curry."]
 

@@ -99,15 +99,13 @@ def test_it_enters_no_later_prompt(team: Team, llm: FilteringEndpoint, route: st
     assert not team.list_notices(team.ana)
 
 
-@pytest.mark.parametrize("kind", ["comment", "position", "note"])
+@pytest.mark.parametrize("kind", ["comment", "note"])
 def test_a_room_goes_on_without_it(team: Team, llm: FilteringEndpoint, kind: str) -> None:
     api = team.client.api
     room = team.open_room()
     if kind == "comment":
         api.post_room_message(room, text=TEXT, person=team.ana)
         api.request_pass(room)
-    elif kind == "position":
-        api.send_position(room, team.ana, text=TEXT)
     else:
         api.correct_note(room, team.ana, text=TEXT)
     api.wait_for_result(room)

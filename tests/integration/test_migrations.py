@@ -158,3 +158,35 @@ async def test_a_database_of_an_earlier_format_is_refused(conninfo: str, first: 
     with pytest.raises(ServerFailed, match=f"Commit {commit} still opens it"):
         await Postgres(conninfo).open()
     assert list_applied(conninfo) == [first]
+
+
+async def test_whoever_had_show_me_first_has_released_nothing(conninfo: str, migrations: Path) -> None:
+    def choose(project: str, mode: str) -> dict[str, object]:
+        return {"kind": "consent_changed", "change": {"project": project, "mode": mode}}
+
+    def release(source: str, **projects: bool) -> dict[str, object]:
+        return {"kind": "release_changed", "source": source, "projects": projects}
+
+    before = [
+        choose("shown", "show_me_first"),
+        choose("spoken", "show_me_first"),
+        choose("spoken", "speak_for_me"),
+        release("diary", shown=True, spoken=True, unchosen=True, refused=False),
+    ]
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("*.sql"))[:16]:
+            connection.execute(file.read_bytes())
+        connection.execute("INSERT INTO stream VALUES ('twin/ana', 4, '')")
+        for version, payload in enumerate(before, 1):
+            connection.execute(
+                "INSERT INTO event VALUES ('twin/ana', %s, gen_random_uuid(), %s, %s, now(), now(), '', %s)",
+                (version, payload["kind"], str(version), Jsonb(payload)),
+            )
+
+        connection.execute((migrations / "0017_speak_or_vote.sql").read_bytes())
+        assert [payload for (payload,) in connection.execute("SELECT payload FROM event ORDER BY version")] == [
+            release("told", shown=False),
+            choose("spoken", "only_vote"),
+            choose("spoken", "speak_for_me"),
+            release("diary", spoken=True, refused=False),
+        ]

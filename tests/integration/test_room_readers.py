@@ -52,7 +52,7 @@ from tests.stores_fixtures import new_database
 
 
 class Ana:
-    """She is in a closed room and an open one. Each has her doubt and unsent position, and Ben's position."""
+    """She is in a closed room and an open one. Each has her doubt, and both positions."""
 
     def __init__(self, harness: TwinHarness) -> None:
         self.adapters = adapters = harness.adapters
@@ -65,9 +65,7 @@ class Ana:
         likes = {"up": 5, "heat": 0}
         config = make_config(("ana", "ben"), {"issues": [issue("film", "up", "heat")], **terms}, room=id)
         twins = {
-            "ana": ScriptedTwin(
-                "ana", likes, unchecked=frozenset(likes), mode="show_me_first", says="Up is short.", note="No guns."
-            ),
+            "ana": ScriptedTwin("ana", likes, unchecked=frozenset(likes), says="Up is short.", note="No guns."),
             "ben": ScriptedTwin("ben", likes, says="I love balloons.", note="Nothing loud."),
         }
         await Room(
@@ -114,9 +112,9 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     assert "Provisional" in [
         notification.heading for notification in (await list_notifications(*ana.calls, "ana")).notifications
     ]
-    assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown", "position"]
+    assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown"]
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
-    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 3)
+    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 2)
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
@@ -146,7 +144,7 @@ async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monke
     assert "Nothing loud" not in str(report)
     assert "I gave “heat” 1 of 5. It is too long." in str(report.words)
     assert list(report.result.quoted_rooms) == ["closed"]
-    assert "Up is short" not in str(await ana.chat.report_room("ben", "closed"))
+    assert "No guns" not in str(await ana.chat.report_room("ben", "closed"))
     await ana.submit(Withdrawal(person="ben", sources=("ben-view",)))
     assert "balloons" not in str(await ana.chat.report_room("ana", "closed"))
 

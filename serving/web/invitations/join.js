@@ -5,6 +5,7 @@ import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
+import { findFirstStep } from "../privacy/choice.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { createObjection, postObjection } from "../room/own-ballot.js";
 import { AGREEMENT_IS_PUBLIC, renderCaution } from "../room/response.js";
@@ -161,7 +162,7 @@ function renderJoinForm(me, token, invitation) {
     else toast(vote ? "Your answer is in." : "You have joined.");
     if (hasMore) showMore();
     else if (invitation.room) enter(invitation);
-    else location.replace(path`#/sharing/${invitation.project}`);
+    else location.replace(await findFirstStep({ uid }, invitation.project));
   };
   if (invitation.status === "open") show(invitation, true);
   return form(

@@ -7,7 +7,6 @@ import { actions, button, form, input, openDialog, quietButton, toast } from "..
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { ANSWERS, RATINGS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
-import { renderWithdrawal } from "../room/withdrawal.js";
 import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
@@ -39,7 +38,6 @@ export function renderQuestion(question, onAnswered, room) {
     return onAnswered();
   };
   const renderBody = () => {
-    if (kind === "position") return renderUnsent(question, send, () => finish("Withdrawn."));
     if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
     return kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room);
@@ -89,18 +87,6 @@ function renderAnswers(question, send, room) {
           addLimit,
         )
       : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), field),
-  ];
-}
-
-/** @param {Api.Question} question @param {Send} send @param {Action} onWithdrawn */
-function renderUnsent({ id, room, text }, send, onWithdrawn) {
-  const withdrawal = renderWithdrawal(room, { id: id.split(":").at(-1), kind: "position", voice: "twin" }, onWithdrawn);
-  return [
-    text.split("\n").map((line) => h("p", line)),
-    actions(
-      button("Send", () => send({ answer: "send" })),
-      withdrawal,
-    ),
   ];
 }
 

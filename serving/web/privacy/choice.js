@@ -1,4 +1,4 @@
-// The choice on joining a project: how the twin represents its person there, and from which sources.
+// How a twin represents its person in a project, and from which sources. It is asked once it has something to say.
 
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -8,15 +8,12 @@ import { createReleases, loadReleases, renderEffect, saveReleases } from "./rele
 /** @typedef {{ id: string, title: string, room?: string }} Place A project, with the `room` that a guest answers for. */
 
 const QUESTION = "How should your twin speak for you?";
+const TOLD = "told";
 const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues your case and answers the group’s questions, labelled as your twin. You can correct or withdraw its position.",
-  ],
-  show_me_first: [
-    "Show me first",
-    "Until you send what it wrote, only the mediator reads it: the AI that drafts a result.",
+    "It argues your case and answers the group’s questions, labelled as your twin. You can withdraw its position.",
   ],
   only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes still count."],
 };
@@ -31,7 +28,9 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     get("/people/{uid}/projects/{id}/disclosure", address),
     loadReleases(me, room),
   ]);
-  const status = !has_chosen && h("small", `If you skip this, your twin stays on “${MODES[mode][0]}”.`);
+  // Whoever chooses for the first time finds what they told their twin ticked. A guest's already is.
+  const offersTold = !has_chosen && !room;
+  if (offersTold) releases.find(({ source }) => source === TOLD).released_to = [id];
   const sources = createReleases(releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
   const list = h(
     ".stack",
@@ -55,6 +54,8 @@ async function renderChoice(me, { id, room }, label, onSaved) {
   /** @param {Fields} data */
   const save = async (data) => {
     const changes = sources.listChanges().filter(({ isReleased }) => !(isReleased && list.hidden));
+    if (offersTold && !list.hidden && !changes.some(({ source }) => source === TOLD))
+      changes.push({ source: TOLD, project: id, isReleased: true });
     // Sources are settled before the twin may speak. But a guest's release starts a debate, which needs the mode.
     const forRoom = changes.filter(({ isReleased }) => room && isReleased);
     await saveReleases(
@@ -71,10 +72,26 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     await onSaved();
   };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
-  return form(save, modes, list, submitButton(label), status);
+  return form(save, modes, list, submitButton(label));
 }
 
-/** The step after joining a project. @param {ViewContext} context */
+/**
+ * Whether the twin could say something in a project, and its person has not been asked whether it may.
+ * @param {{ uid?: string }} me @param {string} id
+ */
+async function needsConsent(me, id) {
+  const [{ has_chosen }, releases] = await Promise.all([
+    get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id }),
+    loadReleases(me),
+  ]);
+  return !has_chosen && releases.some(({ entries, released_to }) => entries > 0 && !released_to.includes(id));
+}
+
+/** The address that follows joining or creating a project. @param {{ uid?: string }} me @param {string} id */
+export const findFirstStep = async (me, id) =>
+  (await needsConsent(me, id)) ? path`#/sharing/${id}` : path`#/projects/${id}`;
+
+/** The choice for a project. @param {ViewContext} context */
 export async function sharingView(context) {
   const { id, title } = await get("/projects/{id}", { id: context.id });
   return renderStep(context, { id, title }, path`#/projects/${id}`);
@@ -129,7 +146,7 @@ export function renderModes(me, places, reload) {
 }
 
 /**
- * A card that appears while a twin is silent only by default.
+ * A card that appears once a twin has something to say, until its person has chosen.
  * @param {Session} me @param {string} project
  */
 export function renderChoiceOffer(me, project) {
@@ -139,8 +156,6 @@ export function renderChoiceOffer(me, project) {
     h("div", h("b", QUESTION), h("small", "With “Speak for me”, your reasons are heard.")),
     h("a.button", { href: path`#/sharing/${project}` }, "See the choices"),
   );
-  get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project }).then(({ mode, has_chosen }) => {
-    card.hidden = has_chosen || mode === RECOMMENDED;
-  });
+  needsConsent(me, project).then((isNeeded) => (card.hidden = !isNeeded));
   return card;
 }

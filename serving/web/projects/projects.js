@@ -13,6 +13,7 @@ import {
   submitButton,
   tag,
 } from "../lib/widgets.js";
+import { findFirstStep } from "../privacy/choice.js";
 import { renderFaces, withSearch, isSample } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 import { listGuestRooms, renderGuestRooms } from "./guest-rooms.js";
@@ -87,8 +88,10 @@ function renderInvitation(me, { id, title }) {
     quietButton("Decline", () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate())),
     button(
       "Join",
-      () =>
-        put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} }).then(() => navigate(path`#/sharing/${id}`)),
+      async () => {
+        await put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} });
+        navigate(await findFirstStep(me, id));
+      },
       { class: "primary" },
     ),
   );
@@ -100,7 +103,6 @@ function renderInvitation(me, { id, title }) {
  */
 export function editProject(me, { id, title = "", description = "", members = [], invited = [] } = {}) {
   const isNew = !id;
-  const next = id ? "projects" : "sharing";
   const choices = (me.people ?? []).filter(({ uid }) => uid !== me.uid && !isSample(uid));
   /** @param {Fields} data */
   const save = async (data) => {
@@ -120,7 +122,7 @@ export function editProject(me, { id, title = "", description = "", members = []
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
     const body = { title: data.get("title"), description: data.get("description"), members: [...new Set(everybody)] };
     await put("/projects/{id}", { id, body });
-    navigate(path`#/${next}/${id}`);
+    navigate(isNew ? await findFirstStep(me, id) : path`#/projects/${id}`);
   };
   /** @param {Api.Person} person */
   const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });

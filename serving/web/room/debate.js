@@ -82,7 +82,7 @@ function isSilent({ status, debate, is_debate_pending }) {
 
 /** @param {Room} state */
 function hadNothingToSay({ status, debate, conversation }) {
-  const maySpeak = status === "open" && ["speak_for_me", "show_me_first"].includes(debate?.mode);
+  const maySpeak = status === "open" && debate?.mode === "speak_for_me";
   return maySpeak && !debate.position && !conversation.some(({ is_yours }) => is_yours);
 }
 

@@ -2,28 +2,24 @@
 
 import { textBox } from "../conversation/conversation.js";
 import { path, put } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
-import { actions, button, createFoldedCard, field, openFormDialog, submitButton, tag, toast } from "../lib/widgets.js";
+import { h, redraw } from "../lib/dom.js";
+import { actions, button, createFoldedCard, field, openFormDialog, submitButton, toast } from "../lib/widgets.js";
 import { announceChange, isActive } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
 
 const POSTED = "Everybody in this room sees it with your name.";
-const UNSENT = "Your twin wrote this. Until you send it, no other person sees it.";
 const CONFIDENTIAL = "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it.";
 
 /** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
 export function createOwnPosition() {
   const body = h(".stack");
-  const reminder = h("span");
-  const card = createFoldedCard([h("h2", "Your position and note"), " ", reminder], body);
+  const card = createFoldedCard(h("h2", "Your position and note"), body);
   /** @param {Room} state */
   const update = (state) => {
     const { debate: own, status, room_id } = state;
-    const isUnsent = hasUnsentPosition(state);
-    card.present(Boolean(own) && isActive(state), isUnsent);
+    card.present(Boolean(own) && isActive(state), false);
     if (!own) return;
-    fill(reminder, isUnsent && tag("Not sent", "fair"));
-    redraw(body, [own, status, state.may_reopen, describeEffect(state)], () => [
+    redraw(body, [own, status, describeEffect(state)], () => [
       renderPosition(state),
       renderNote(state),
       h("small", describeEffect(state)),
@@ -34,44 +30,20 @@ export function createOwnPosition() {
 }
 
 /** @param {Room} state */
-export const hasUnsentPosition = (state) =>
-  Boolean(state.debate?.position) && !state.debate.is_posted && mayChange(state);
-
-/** @param {Room} state */
 const mayChange = ({ status }) => status === "open";
 
 /** @param {Room} state */
 function describeEffect(state) {
-  if (!mayChange(state)) return "You can change these if the room is reopened.";
+  if (!mayChange(state)) return "You can change your note if the room is reopened.";
   if (!state.passes_left) return "Changes are taken in when the room closes, or if the organiser starts a debate.";
-  return "What you send or correct starts another debate.";
+  return "Correcting your note starts another debate.";
 }
 
 /** @param {Room} state */
-function renderPosition(state) {
-  const { position, is_posted, mode } = state.debate;
-  /** @param {string} text */
-  const send = async (text) => {
-    const body = { text, reopen: state.status === "closed" };
-    await put("/rooms/{id}/positions/{uid}", { id: state.room_id, uid: state.me.uid, body });
-    toast("Your position is sent.");
-    announceChange();
-  };
-  const edit = () => {
-    const words = field("What you want, and why", textBox(position?.text, { rows: 9 }), POSTED);
-    openFormDialog("Your position", (data) => send(data.get("text")), words, submitButton("Send"));
-  };
-  if (!position) {
-    const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
-    return renderPart("Position", "", why, mayChange(state) && button("Write my position", edit));
-  }
-  const audience = is_posted ? POSTED : [UNSENT, state.config.model && " The mediator reads it in confidence."];
-  return renderPart("Position", position.text, audience, [
-    mayChange(state) && !is_posted && button("Send my position", () => send(position.text), { class: "primary" }),
-    state.may_reopen && !is_posted && button("Send it and reopen", () => send(position.text)),
-    mayChange(state) && button("Correct my position", edit),
-    renderWithdrawal(state.room_id, position),
-  ]);
+function renderPosition({ debate: { position, mode }, room_id }) {
+  if (position) return renderPart("Position", position.text, POSTED, renderWithdrawal(room_id, position));
+  const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
+  return renderPart("Position", "", why, null);
 }
 
 /** @param {Room} state */

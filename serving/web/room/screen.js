@@ -17,7 +17,7 @@ import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
-import { createOwnPosition, hasUnsentPosition } from "./position.js";
+import { createOwnPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
@@ -75,7 +75,7 @@ export function createScreen(first, remove) {
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
   const afterResult = h(".stack");
-  const folded = h(".stack");
+  const folded = h(".stack", position.element);
   const more = h(
     "details.more",
     h("summary", h("h2", "More")),
@@ -134,9 +134,6 @@ export function createScreen(first, remove) {
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
     move(nextSteps.email, isOpen ? nextSteps.element : folded);
-    // Once it is in view, it stays there, so that sending a position does not make it vanish.
-    if (position.element.parentElement !== afterResult)
-      move(position.element, hasUnsentPosition(state) ? afterResult : folded);
     for (const part of [shared, position, offers, ballot, why, own, participation, debate, nextSteps])
       part.update(state);
   };

@@ -14,21 +14,20 @@ from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
 
-def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ilse, jon = people = client.create_group("page-own", {"ilse": {}, "jon": {}})
     client.ask(ilse, "I love sushi, because it is light. I am allergic to peanuts.")
     client.ask(jon, "I like pizza.")
-    client.api.change_disclosure(ilse, "page-own", mode="show_me_first")
     room = client.decide("page-own", "Dinner: sushi or pizza?", people, wait_for_people=True)["room_id"]
     tab.open_as(ilse, f"{server.url}/#/rooms/{room}")
     log = tab.page.get_by_role("log", name="Conversation")
     position, note = (tab.page.get_by_role("group", name=name) for name in ("Position", "Confidential note"))
+    tab.unfold("More")
+    tab.unfold("Your position and note")
     expect(position).to_contain_text("sushi")
     expect(note).to_contain_text("peanut")
-    expect(log.get_by_role("article")).to_contain_text(["'s twin"])
-    expect(log).not_to_contain_text("sushi")
-    expect(log.get_by_role("button", name="Withdraw")).to_have_count(0)
-    tab.check_layout("unsent")
+    expect(log).to_contain_text("sushi")
+    tab.check_layout("own-position")
 
     tab.press("Correct my note")
     tab.type("Your limits and wishes", "Nothing loud.")
@@ -36,19 +35,11 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     expect(tab.page.locator(".debate")).to_contain_text("Is it <b>far</b>?")
     tab.press("Save")
     expect(note).to_contain_text("Nothing loud.")
-    tab.press("Send my position")
-    expect(log.get_by_role("article", name="Ilse")).to_contain_text("sushi")
 
-    tab.unfold("Your position and note")
-    tab.press("Correct my position")
-    tab.type("What you want, and why", "I mainly want to sit outside.")
-    tab.check_layout("correction")
-    tab.press("Send")
-    expect(log.get_by_role("article", name="Ilse")).to_contain_text("sit outside")
     tab.unfold("Why?")
     markdown = tab.download("Download the record").read_text()
     assert markdown.startswith("# Dinner\n\nDinner: sushi or pizza?")
-    assert "sit outside" in markdown
+    assert "light" in markdown
     assert "loud" not in markdown
     tab.press("Withdraw", position)
     expect(tab.page.get_by_role("dialog")).to_contain_text("sushi")
@@ -57,7 +48,7 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     tab.press("Withdraw position")
     expect(tab.page.get_by_role("dialog")).to_have_count(0)
     assert not client.api.get_profile(ilse).group
-    expect(tab.page.get_by_role("main")).not_to_contain_text("sit outside")
+    expect(log).not_to_contain_text("sushi")
 
     tab.press("Reply", log.get_by_role("article").filter(has_text="far"))
     tab.type("Your comment", "Ten minutes.")

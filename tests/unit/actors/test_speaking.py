@@ -62,7 +62,7 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
     assert opening.position.sources == tuple(
-        entry.id for entry in DisclosurePolicy(fold, "trip").list_entries("group")
+        entry.id for entry in DisclosurePolicy(fold, "trip", default_mode="speak_for_me").list_entries("group")
     ), "all that it read"
     assert opening.position.used == opening.position.sources[:1]
     assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
@@ -78,7 +78,7 @@ async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_proje
 
 @pytest.mark.parametrize(
     ("mode", "is_secret", "calls"),
-    [("speak_for_me", False, 2), ("show_me_first", False, 1), ("only_vote", False, 0), ("speak_for_me", True, 0)],
+    [("speak_for_me", False, 2), ("only_vote", False, 0), ("speak_for_me", True, 0)],
 )
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
@@ -157,7 +157,7 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
         "I propose halloumi.",
         ["Halloumi"],
     )
-    assert reply.sources == (DisclosurePolicy(fold, "trip").list_entries("group")[-1].id,)
+    assert reply.sources == (DisclosurePolicy(fold, "trip", default_mode="speak_for_me").list_entries("group")[-1].id,)
     assert await make_speaker(fold, DINNER).write_reply() is None
     opening = await make_speaker(fold, DINNER.with_issues([make_issue("dinner")])).write_position()
     assert opening.position.text == "I love sushi. I love halloumi. I propose halloumi or sushi."

@@ -128,18 +128,6 @@ async def test_a_proposed_time_is_typed_and_booked() -> None:
     assert booked.booking.slots[0].start.isoformat() == "2026-06-13T14:00:00+00:00"
 
 
-async def test_an_unsent_position_reaches_only_the_mediator() -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    room.cara.mode = "show_me_first"
-    await room.run()
-    assert room.read[0]["unsent_positions"] == {"Cara": room.cara.says}
-    assert "reply" not in room.cara.asked
-    assert room.cara.says not in f"{await room.everything()} {room.ben.received}"
-    await room.run(Message(kind="position", id="m", person="cara", text="Not the lake, please."))
-    assert "unsent_positions" not in room.read[-1]
-    assert "Not the lake, please." in room.ben.received[-1]
-
-
 async def test_a_vote_calls_no_twin_and_other_changes_cost_the_ballots_concerned() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
     await room.run()
@@ -186,7 +174,7 @@ async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closi
     with pytest.raises(RequestError, match="three times"):
         await room.run(PassRequested(person="ana"))
     await room.run(PassRequested())
-    await room.run(Message(kind="position", id="m", person="ben", text="One more thing."))
+    await room.run(NoteCorrected(id="m", person="ben", text="One more thing."))
     assert len(room.read) == 4
     await room.run(CloseRequested())
     assert len(room.read) == 5

@@ -141,7 +141,7 @@ async def test_an_llm_recognises_a_question_about_a_proposal() -> None:
 
 async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Group) -> None:
     await add_entry(group, "ana", Knowledge(subject="Lido", text="has asbestos", available=False))
-    await group.allow("ana", mode="show_me_first")
+    await group.allow("ana", mode="only_vote")
     review = await submit(group, "Hiking, Lido, €20 each")
     assert list_causes(review) == {"Lido": "unavailable"}
     assert "asbestos" not in str(review)

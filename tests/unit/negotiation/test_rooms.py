@@ -7,7 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from actors.learning import ChoiceLearner
-from negotiation.commands import AcceptBallot, CastVote, SendPosition, TakeSeat
+from negotiation.commands import AcceptBallot, CastVote, TakeSeat
 from negotiation.rooms import Rooms
 from negotiation.seats import ApprovalNeeded, NotSeated
 from negotiation.view import RoomView
@@ -129,18 +129,6 @@ async def test_a_vote_with_a_posted_reason_is_safe_to_retry(rooms: Rooms, room: 
     vote = CastVote("ana", option="Sushi", why="No sesame for me.", post_why=True)
     first = await rooms.submit(room, vote)
     assert await rooms.submit(room, vote) == first
-
-
-async def test_a_position_reopens_a_room_only_if_its_person_asks(group: Group, rooms: Rooms) -> None:
-    closed = await group.decide("Pizza", "Sushi")
-    position = SendPosition("cleo", "We had pizza last time.")
-    with pytest.raises(RequestError, match="no position"):
-        await rooms.submit(closed, position)
-
-    await rooms.submit(closed, position, reopen_as="member")
-    history = await group.get_history(closed)
-    assert history.status == "open"
-    assert history.debate.is_pass_wanted
 
 
 async def test_a_vote_needs_a_seat(rooms: Rooms, room: str) -> None:

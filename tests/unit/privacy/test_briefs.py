@@ -107,7 +107,7 @@ async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
     assert totals == [10, 20, None]
 
 
-@pytest.mark.parametrize("mode", ["show_me_first", "speak_for_me", "only_vote"])
+@pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
 async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
     outputs = []
     for diary in ("", "I am allergic to peanuts.\n\nI can pay at most €37."):

@@ -92,16 +92,13 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
     assert "Lido" not in f"{notice} {view.build_state()}"
 
 
-async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None:
+async def test_a_note_is_only_for_its_person() -> None:
     room = Outing(PROPOSAL)
-    room.ana.mode = "show_me_first"
     room.ana.note = "No ferries."
     await room.run()
     own = view_openly(await room.events(), "ana").build_state().you.debate
-    assert (own.position.text, own.is_posted, own.note) == (room.ana.says, False, "No ferries.")
-    assert view_openly(await room.events(), "cara").build_state().you.debate.is_posted
-    assert not await find_words(room, "swim ferries")
-    assert "swim" not in await room.record()
+    assert (own.position.text, own.note) == (room.ana.says, "No ferries.")
+    assert not await find_words(room, "ferries")
 
 
 async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:

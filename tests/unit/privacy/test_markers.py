@@ -17,7 +17,7 @@ from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.ballots import build_ballot_paper
 from negotiation.mediator_llm import build_mediator
-from negotiation.messages import write_comment, write_note, write_position, write_withdrawal
+from negotiation.messages import write_comment, write_note, write_withdrawal
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
@@ -108,7 +108,7 @@ class Table(Group):
             await self.submit(self.room, Left(person="ana"), reopen=False)
         elif how == "forget":
             await self.chat("ana", f"Forget what I said about {marker}.")
-        elif how in ("only_vote", "show_me_first"):
+        elif how == "only_vote":
             await self.allow("ana", mode=how)
         else:
             await self.twins["ana"].editor.correct(await self.find_entry("ana", marker), how, f"t{next(self._numbers)}")
@@ -116,7 +116,7 @@ class Table(Group):
 
 @pytest.mark.parametrize(
     ("mode", "heard"),
-    [("speak_for_me", {"zqxsaid", "zqxquiet"}), ("show_me_first", {"zqxsaid", "zqxquiet"}), ("only_vote", set())],
+    [("speak_for_me", {"zqxsaid", "zqxquiet"}), ("only_vote", set())],
 )
 async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode: str, heard: set[str]) -> None:
     table = await Table.seat(mode)
@@ -151,7 +151,7 @@ async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how
     assert (await table.read(room, "ben")).record.written_by == "mediator"
 
 
-@pytest.mark.parametrize("how", ["mediator", "show_me_first"])
+@pytest.mark.parametrize("how", ["mediator", "only_vote"])
 @pytest.mark.parametrize("is_open", [False, True])
 async def test_saying_less_hides_a_proposal_that_was_not_adopted_at_once(how: str, is_open: bool) -> None:
     table = await Table.seat()
@@ -256,26 +256,6 @@ async def test_a_withdrawn_post_leaves_the_room_and_the_reasons_of_other_twins(m
     assert "zqxposted" in await table.find_shown()
     await withdraw(table, message)
     assert "zqxposted" not in await table.find_shown()
-
-
-@pytest.mark.parametrize(("text", "kept"), [(None, set()), ("I want zqxedited sushi.", {"zqxedited"})])
-async def test_a_sent_position_goes_with_its_entries_unless_it_was_edited(text: str | None, kept: set[str]) -> None:
-    table = await Table.seat("show_me_first")
-    room = await table.debate()
-    await table.submit(room, write_position(await table.get_history(room), "ana", text))
-    assert ("Ana", "position") in [
-        (message.label, message.kind) for message in (await table.read(room, "ben")).conversation
-    ]
-    await table.take_back("not_me")
-    assert await table.find_shown() == kept
-
-
-async def test_a_withdrawn_position_takes_the_replies_to_its_earlier_version_along() -> None:
-    table = await Table.seat()
-    room = await table.debate()
-    await table.submit(room, write_position(await table.get_history(room), "ana", "Any fish."))
-    await table.take_back("withdraw")
-    assert await table.find_shown() == set()
 
 
 async def test_ordinary_life_takes_nothing_back() -> None:

@@ -25,20 +25,29 @@ async def load_policy(group: Group, project: str = PROJECT, **arguments: Any) ->
     return policy
 
 
-@pytest.mark.parametrize("default", ["speak_for_me", "show_me_first"])
-async def test_a_member_has_the_default_and_a_guest_only_votes_until_they_choose(default: SpeakingMode) -> None:
+@pytest.mark.parametrize("default", ["speak_for_me", None])
+async def test_a_member_speaks_and_a_guest_only_votes_until_they_choose(default: SpeakingMode | None) -> None:
     group = await Group.create(ana="")
     group.world.dependencies = replace(group.world.dependencies, default_mode=default)
     ana = group.twins["ana"] = await group.world.twin("ana")
     before = await ana.editor.get_disclosure(PROJECT)
-    await group.allow("ana", mode="show_me_first")
+    await group.allow("ana", mode="speak_for_me")
     after = await ana.editor.get_disclosure(PROJECT)
     assert [(disclosure.mode, disclosure.has_chosen) for disclosure in (before, after)] == [
-        (default, False),
-        ("show_me_first", True),
+        ("speak_for_me", False),
+        ("speak_for_me", True),
     ]
     assert (await ana.editor.get_disclosure("as-a-guest")).mode == "only_vote"
-    assert (await load_policy(group, is_guest=True)).mode == "show_me_first"
+    assert (await load_policy(group, is_guest=True)).mode == "speak_for_me"
+
+
+async def test_with_sign_in_a_twin_says_nothing_that_it_was_told_before_its_person_chooses() -> None:
+    group = await Group.create(ana="")
+    await group.world.chat("ana", "I love sushi.")
+    group.twins["ana"] = await group.world.twin("ana")
+    assert not (await load_policy(group)).list_sayable()
+    await group.allow("ana", mode="speak_for_me")
+    assert [entry.wording for entry in (await load_policy(group)).list_sayable()] == ["I love sushi."]
 
 
 async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere() -> None:

@@ -11,7 +11,6 @@ from negotiation.messages import (
     write_comment,
     write_hiding,
     write_note,
-    write_position,
     write_withdrawal,
 )
 from parley.errors import RequestError
@@ -175,48 +174,6 @@ async def test_a_removal_silences_nobody(group: Group) -> None:
         }
 
 
-async def send(group: Group, room: str, person: str, text: str | None = None) -> Message:
-    position = write_position(await group.get_history(room), person, text)
-    await store(group, room, position)
-    await group.submit(room)
-    return position
-
-
-async def test_a_corrected_twin_does_not_repeat_itself(group: Group) -> None:
-    room = await open_room(group)
-    await send(group, room, "ana", "Anything warm suits me.")
-    said = [message.describe() for message in (await group.read(room, "ben")).conversation if message.author == "ana"]
-    assert said == ["Ana: Anything warm suits me."]
-
-
-@pytest.mark.parametrize("text", [None, "Anything warm suits me."])
-async def test_only_an_unedited_position_adds_its_options_and_a_retry_nothing(group: Group, text: str | None) -> None:
-    await group.allow("ana", mode="show_me_first")
-    room = await group.decide(wait_for_people=True)
-    assert "ramen" not in await group.read_everything(room, "ben")
-    sent = await send(group, room, "ana", text)
-    assert ("ramen" in str((await group.read(room, "ben")).issues).lower()) == (text is None)
-    assert await send(group, room, "ana", text) == sent
-    await group.submit(room, CloseRequested())
-    with pytest.raises(RequestError, match="takes no position"):
-        await send(group, room, "ana", "Or something cold.")
-
-
-async def test_an_unsent_position_is_its_persons_alone_and_stays_withdrawn(group: Group) -> None:
-    await group.allow("ana", mode="show_me_first")
-    room = await open_room(group)
-    history = await group.get_history(room)
-    unsent = history.debate.find_unsent("ana")
-    with pytest.raises(RequestError, match="no such message"):
-        write_withdrawal(history, unsent.id, "ben")
-    with pytest.raises(RequestError, match="not there"):
-        write_comment(history, "ben", "Really?", unsent.id)
-    await withdraw(group, room, unsent)
-    await group.submit(room)
-    with pytest.raises(RequestError, match="no position"):
-        await send(group, room, "ana")
-
-
 async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(group: Group) -> None:
     room = await open_room(group)
     for text in ("No stairs.", "", "No stairs.", "No stairs."):
@@ -226,6 +183,6 @@ async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(gro
     assert "stairs" not in await group.read_everything(room, "ben")
 
 
-async def test_a_poll_takes_no_position(group: Group) -> None:
+async def test_a_poll_takes_no_note(group: Group) -> None:
     with pytest.raises(RequestError, match="poll"):
-        await send(group, await open_room(group, secret=True), "ana", "Sushi!")
+        write_note(await group.get_history(await open_room(group, secret=True)), "ana", "Sushi!")

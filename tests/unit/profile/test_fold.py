@@ -144,7 +144,8 @@ def make_extracted(number: int, about: str) -> StoredEvent:
 
 
 def list_said_in_rooms(*events: StoredEvent) -> list[str]:
-    return [entry.value.to_edge().object for entry in DisclosurePolicy(fold(*events), "p").list_entries("group")]
+    policy = DisclosurePolicy(fold(*events), "p", default_mode="speak_for_me")
+    return [entry.value.to_edge().object for entry in policy.list_entries("group")]
 
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:
@@ -211,7 +212,7 @@ def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEven
         return make_preference(number, f"dish {number}").replace(transaction_id=recent.transaction_id)
     if stated and kind == "d":
         record = DisclosureRecord(project="p", room=f"r{number}", audience=(), named=[random.choice(stated[:3])])
-        return make_event(number, Disclosed(record=record.replace(is_unsent=random.random() < 0.5)))
+        return make_event(number, Disclosed(record=record.replace(noted=record.named if random.random() < 0.5 else ())))
     if stated and kind == "f":
         ids = [random.choice(stated)]
         return make_event(number, Forgotten(ids=ids, restorable=ids, awaits_erasure=True))

@@ -73,10 +73,15 @@ class Life:
             self.add(new.event)
 
     def list_used(self) -> list[str]:
-        return [entry.quote for entry in DisclosurePolicy(self.fold, "trip").profile.current]
+        return [
+            entry.quote for entry in DisclosurePolicy(self.fold, "trip", default_mode="speak_for_me").profile.current
+        ]
 
     def list_spoken(self) -> list[str]:
-        return [entry.quote for entry in DisclosurePolicy(self.fold, "trip").list_entries("group")]
+        return [
+            entry.quote
+            for entry in DisclosurePolicy(self.fold, "trip", default_mode="speak_for_me").list_entries("group")
+        ]
 
 
 def like(subject: str, score: float = 0.7) -> dict[str, Any]:
@@ -389,11 +394,13 @@ def test_no_links_break_the_safety_rules(
     for name, statement in zip("abcdef", statements, strict=True):
         life.say(name, **statement)
     life.correct("a", change)
-    before = DisclosurePolicy(life.fold, "trip").profile
+    before = DisclosurePolicy(life.fold, "trip", default_mode="speak_for_me").profile
     for link in links:
         life.link(*link)
 
-    after = {entry.id: entry for entry in DisclosurePolicy(life.fold, "trip").profile.entries}
+    after = {
+        entry.id: entry for entry in DisclosurePolicy(life.fold, "trip", default_mode="speak_for_me").profile.entries
+    }
     assert "a" not in life.list_used()
     for old in before.current:
         if old.value.is_hard or old.status == "confirmed":
