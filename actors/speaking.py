@@ -240,14 +240,15 @@ class Speaker:
         return lines + _fit(self.policy.posts, _MAX_POST_CHARS)
 
     async def _select_note(self, searches: Sequence[str]) -> list[Source]:
-        """Choose the wordings that only the mediator is told: hard limits, and then wishes.
+        """Choose the wordings for the mediator: all hard limits, which a position may omit, and then kept wishes.
 
         A few confidential entries all go in, except for diets in a choice without food or an outing. If there are more,
         or some only lack a release, those go in that bear on the question.
         """
         may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
         confidential = self.policy.list_entries("mediator")
-        entries = [entry for entry in confidential if may_have_food or entry.value.disclosure != "food"]
+        open_limits = [entry for entry in self.policy.list_entries("group") if entry.value.is_hard]
+        entries = [entry for entry in confidential + open_limits if may_have_food or entry.value.disclosure != "food"]
 
         if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
             entries = await self._keep_bearing(await self.selector.select(entries, searches))
