@@ -17,17 +17,23 @@ from parley.ports import ChatModel
 from parley.profile.tastes import Leaning, Preference
 from parley.profile.values import ProfileValue
 from parley.records import Value
-from parley.rooms.public import PublicQuote
 from parley.text.words import split_words, stem
 
 _MAX_COMPARISON_CHARS = 60_000
+
+
+class BriefQuote(Value):
+    """What a twin may tell the group for its person."""
+
+    person: str
+    text: str
 
 
 class BriefSide(Value):
     """A position, and the words of those who hold it."""
 
     view: str
-    quotes: tuple[PublicQuote, ...]
+    quotes: tuple[BriefQuote, ...]
 
 
 class BriefPoint(Value):
@@ -102,7 +108,7 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
 
 
 def _read_views(
-    quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision], output: ComparedViews
+    quotes: Mapping[int, BriefQuote], decisions: Mapping[int, LoggedDecision], output: ComparedViews
 ) -> Comparison:
     """Resolve the numbers in the LLM's comparison, and keep the points of several people. Raises ValueError."""
     require_numbers(output.unrelated, quotes, "statement")
@@ -112,7 +118,7 @@ def _read_views(
     return Comparison(list(filter(_has_several_people, points)), unrelated)
 
 
-def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
+def _select_quotes(members: Sequence[MemberBrief]) -> list[BriefQuote]:
     """Choose as many of the members' statements as fit into the prompt.
 
     Members take turns to fill the prompt, so that nobody crowds out the others.
@@ -121,13 +127,13 @@ def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
     return take_fitting(in_turns, lambda quote: len(quote.text), _MAX_COMPARISON_CHARS)
 
 
-def _list_quotes(member: MemberBrief) -> list[PublicQuote]:
+def _list_quotes(member: MemberBrief) -> list[BriefQuote]:
     """Return every statement of a member's brief as a quote by them."""
-    return [PublicQuote(person=member.person, text=source.text) for source in member.list_sources()]
+    return [BriefQuote(person=member.person, text=source.text) for source in member.list_sources()]
 
 
 def _resolve_point(
-    point: PointOutput, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
+    point: PointOutput, quotes: Mapping[int, BriefQuote], decisions: Mapping[int, LoggedDecision]
 ) -> BriefPoint:
     """Replace the numbers in an LLM's point with their quotes and decision. Raises ValueError for bad citations."""
     sides = []
@@ -156,13 +162,13 @@ def compare_offline(request: ComparisonRequest) -> Comparison:
         stems = tuple(map(stem, split_words(text)))
         return spellings.setdefault(stems, text)
 
-    views: dict[str, dict[str, list[PublicQuote]]] = defaultdict(dict)
+    views: dict[str, dict[str, list[BriefQuote]]] = defaultdict(dict)
     for member in request.members:
         for want in member.wants:
             position = want.value and _read_position(want.value)
             if position:
                 subject, view = map(unify_spelling, position)
-                views[subject].setdefault(view, []).append(PublicQuote(person=member.person, text=want.words))
+                views[subject].setdefault(view, []).append(BriefQuote(person=member.person, text=want.words))
 
     points = []
     for subject, by_view in sorted(views.items()):

@@ -86,9 +86,6 @@ class ChatJournal(Journal, Protocol):
     ) -> list[StoredEvent[E]]:
         """Return a twin's explanations for a room ID, or its choices on a subject without "#issue", oldest first."""
 
-    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
-        """Return the answers about their limits that a twin's person gave in the room with this ID."""
-
     async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
 

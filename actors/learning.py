@@ -48,7 +48,6 @@ class ChoiceLearner:
         events = await self._build_vote_events(lesson)
         if isinstance(lesson.given, CandidateAnswer):
             events += await self._build_answer_events(lesson.given, lesson.proposal)
-            events += await self._build_plan_answer_events(lesson.given, lesson)
         if lesson.replaced:
             events += await self._build_withdrawal_events(lesson.replaced, lesson)
         return events
@@ -123,11 +122,11 @@ class ChoiceLearner:
     async def _build_answer_events(self, answer: CandidateAnswer, proposal: RoomQuestion) -> list[NewEvent]:
         """Build the events by which a twin remembers whether candidates are possible despite its person's limits.
 
-        There are none for a plan, or for an answer that holds only in its room. One "no" to several things does not
+        There are none for an answer that holds only in its room. One "no" to several things does not
         say which of them is impossible, and letting the others go ahead does not make a thing safe.
         """
         is_skipped = any(mark.is_rating for mark in answer.marks)
-        if proposal.plan or is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
+        if is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
             return []
 
         uid = answer.person
@@ -143,30 +142,6 @@ class ChoiceLearner:
             if limits and (subject := subjects.get((mark.issue, mark.candidate))):
                 at = await self._next_time(uid)
                 decision = record_answer(subject, limits, at, possible=mark.says == "fine", room=proposal.room)
-                events += await self.build_choice_events(uid, decision)
-        return events
-
-    async def _build_plan_answer_events(self, answer: CandidateAnswer, lesson: VoteLesson) -> list[NewEvent]:
-        """Build the events by which a twin remembers an answer about a plan, one for each item in doubt.
-
-        A revision that keeps the item then does not ask again. A "no" does not say which item is impossible. It only
-        takes back an earlier "yes" in the same room.
-        """
-        uid = answer.person
-        proposal = lesson.proposal
-        if proposal.plan is None:
-            return []
-        if any(mark.says == "impossible" for mark in answer.marks):
-            earlier = await self._journal.read_answers(twin_address(uid), proposal.room)
-            return [self._build_withdrawal(choice) for choice in earlier]
-
-        cleared = {id for mark in answer.marks for id in mark.evidence}
-        doubts = [objection for objection in lesson.objections if objection.evidence_id in cleared]
-
-        events: list[NewEvent] = []
-        for item in proposal.plan.items:
-            if ids := sorted({doubt.evidence_id for doubt in doubts if doubt.candidate == item.id}):
-                decision = record_answer(item, ids, await self._next_time(uid), possible=True, room=proposal.room)
                 events += await self.build_choice_events(uid, decision)
         return events
 

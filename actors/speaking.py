@@ -11,7 +11,6 @@ from functools import cached_property, partial
 from itertools import chain
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
-from actors.profile.budget import select_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
@@ -42,7 +41,6 @@ log = logging.getLogger(__name__)
 MAX_NOTE_ENTRIES = 15
 """The most hard limits in a note, and the most wishes beside them. Allergies and access needs are not counted."""
 
-_PLAN_QUOTE_TOKENS = 1_000  # One prompt reads the quotes of all members.
 _MAX_POST_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
@@ -162,20 +160,6 @@ class Speaker:
         if all(message.by_twin for message in others):
             unvoiced &= {id for message in own for id in message.reserve}
         return bool(unvoiced)
-
-    async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
-        """Return and log the wordings for the group that bear most on a plan, preferring the `cited` entry IDs.
-
-        There are none if the room has no plan, or if the twin may not speak without approval.
-        """
-        if not (self.proposal.plan and self._speaks_freely):
-            return []
-        named = [entry for entry in self._entries if self.model or entry.id in cited or self._names_topic(entry)]
-        ranking = await self.selector.rank(await self.selector.list_searches(self.proposal))
-        selected = select_entries(named, [*sorted(cited), *ranking], _PLAN_QUOTE_TOKENS)
-        quotes = [_word_entry(entry) for entry in sort_by_date(selected)]
-        await self.log_sources([quote.id for quote in quotes])
-        return quotes
 
     @property
     def _speaks_freely(self) -> bool:

@@ -321,13 +321,10 @@ class Twin:
             ballot, explanations, checked = await self._rate_options(policy, proposal, lines)
             await self._save_explanations(proposal, policy, explanations)
             await self._log_disclosure(self._build_disclosure(proposal).replace(checked=checked))
-
-            cited = {objection.evidence_id for objection in ballot.objections}
-            quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
-        return _add_reading(ballot, reading, proposal).replace(quotes=quotes)
+        return _add_reading(ballot, reading, proposal)
 
     async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
-        """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
+        """Return the ballot that the twin would cast now, for the server's use. Nothing is logged."""
         reading = await self.memory.check_reading()
         async with self._enter_room(proposal) as policy:
             cast = await self._rate_options(policy, proposal)

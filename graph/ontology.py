@@ -32,7 +32,6 @@ class Relation(StrEnum):
     SAID = "SAID"
     AUTHORED = "AUTHORED"
     MENTIONS = "MENTIONS"
-    REVISES = "REVISES"
     CHATTED = "CHATTED"
     CHOSE = "CHOSE"
     LIKES = "LIKES"
@@ -60,7 +59,6 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.SAID: (_TWIN, frozenset({Label.MESSAGE})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
-    Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),
     Relation.CHATTED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), _TWIN),
     Relation.CHOSE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.LIKES: (_TWIN, _ANY_TOPIC),
@@ -84,7 +82,6 @@ STRUCTURAL_RELATIONS = frozenset(
         Relation.ON,
         Relation.AUTHORED,
         Relation.MENTIONS,
-        Relation.REVISES,
         Relation.CHATTED,
         Relation.SUPERSEDES,
     }

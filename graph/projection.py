@@ -21,7 +21,7 @@ from parley.events.imports import (
 from parley.events.project import DocumentShared, MessagePosted
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import ChoiceMade, Corrected, PreferenceStated
-from parley.identity import derive_id, person_group, project_group, twin_address
+from parley.identity import person_group, project_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
@@ -321,7 +321,6 @@ def build_project_facts(
 
     for opening in select(events, RoomOpened):
         asked = opening.event.config.proposal
-        facts += _build_revision_facts(opening)
         labels = _label_options(asked, select(events, PoolBuilt))
         for ballot in () if asked.is_secret else select(events, BallotCounted):
             facts += _build_vote_facts(asked, ballot, labels, names)
@@ -367,23 +366,6 @@ def _label_options(asked: RoomQuestion, pools: Sequence[StoredEvent[PoolBuilt]])
             is_listed = all(asked.find_candidate(*part) for part in option.parts)
             labels[option.id] = option.label if is_listed else "an option that was added in the room"
     return labels
-
-
-def _build_revision_facts(stored: StoredEvent[RoomOpened]) -> list[Fact]:
-    """Link a plan to its previous version, if the event opens the room of a revision."""
-    submitted = stored.event.config.proposal
-    if submitted.plan is None or submitted.plan.revises is None:
-        return []
-    link = Fact(
-        group=project_group(submitted.project),
-        source=proposal(submitted.id),
-        relation=Relation.REVISES,
-        target=proposal(derive_id("proposal", submitted.plan.revises).hex),
-        text=f"version {submitted.plan.version} of a plan",
-        valid_at=stored.occurred_at,
-        evidence_id=str(stored.id),
-    )
-    return [link]
 
 
 def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes: Attribute) -> Entity:

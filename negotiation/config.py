@@ -137,7 +137,7 @@ def _compute_time_factor(issues: Sequence[Issue]) -> int:
 
     Only tasks can exceed `MAX_ISSUES`, and a twin has to judge each of them.
     """
-    return max(ceil(len(issues) / (2 * MAX_ISSUES)), *(issue.time_factor for issue in issues))
+    return ceil(len(issues) / (2 * MAX_ISSUES))
 
 
 def _build_question(
@@ -214,15 +214,11 @@ async def parse_correction(
     """Parse and validate the issues that an organiser puts in place of a room's.
 
     The question's budget applies to them too. Each keeps its goal unless it states one. Raises RequestError if they are
-    invalid (400), or if the room reviews a plan (409).
+    invalid (400).
     """
     goals = {issue.name: issue.goal for issue in config.proposal.issues}
     issues = [issue.replace(goal=issue.goal or goals.get(issue.name)) for issue in issues]
     parse_request = restore_parse_request(config, issues)
-    if config.proposal.plan:
-        raise RequestError(
-            "A plan cannot be corrected in place.", 409, "Submit a revision: POST /plans with `revises`."
-        )
 
     group_size = max(len(config.proposal.participants), config.expected or 0)
     parsed = apply_budget(await parser.parse(parse_request), group_size)

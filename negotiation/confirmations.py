@@ -23,7 +23,6 @@ _MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "limit": "It may conflict with one of your limits.",
     "unrated": "Your twin got no answer from the LLM.",
-    "unchecked": "Your twin could not check all of the plan, so please read it.",
     "absent": "Your twin did not answer.",
 }
 
@@ -198,12 +197,11 @@ class Confirmations:
         if all(part.issue in skippable for part in parts):
             answers.insert(1, SKIP)
 
-        hints = [self._explain_question(person, parts, disputed_evidence), *self._name_items(person, parts)]
         return Question(
             id=derive_question_id(*key),
             person=person,
             kind="unknown",
-            text=f"{asked} possible for you? {' '.join(hints)}",
+            text=f"{asked} possible for you? {self._explain_question(person, parts, disputed_evidence)}",
             answers=tuple(answers),
             issue=parts[0].issue,
             candidate=parts[0].candidate,
@@ -224,19 +222,6 @@ class Confirmations:
         if any(map(own.favours, targets)):
             return "You voted for it, but your twin has found a conflict. It is ruled out unless you say yes."
         return "Your twin ruled it out, but is not sure."
-
-    def _name_items(self, person: str, parts: Sequence[QuestionPart]) -> list[str]:
-        """Return a sentence naming the plan's items that the person's twin objects to on the first part's evidence.
-
-        The list is empty if there are none.
-        """
-        plan = self._inputs.proposal.plan
-        ballot = self._inputs.ballots.get(person)
-        if plan is None or ballot is None:
-            return []
-        doubted = {objection.candidate for objection in ballot.objections if objection.evidence_id in parts[0].evidence}
-        labels = [f"“{item.label}”" for item in plan.items if item.id in doubted]
-        return [f"Check {', '.join(labels)}."] if labels else []
 
     def _ask_about_disputed_vetoes(self) -> Iterator[Question]:
         """Ask about the candidates that only disputed vetoes rule out, the best liked first."""

@@ -30,8 +30,7 @@ def find_deadline(history: RoomHistory) -> datetime | None:
     if history.status != "open":
         return None
 
-    needs_people = history.get_config().wait_for_people or history.is_unjudged_plan(history.last_count.result)
-    if not (needs_people or history.waiting_for):
+    if not (history.get_config().wait_for_people or history.waiting_for):
         return None
 
     assert history.open_since is not None
@@ -116,5 +115,5 @@ def _list_periods(proposal: RoomQuestion, listed_at: datetime) -> Iterator[tuple
             if end - start < _LONG_WINDOW:
                 yield start, end
         for candidate in issue.candidates:
-            for interval in issue.find_booked(candidate).list_times(zone, listed_at)[:1]:
+            for interval in issue.find_subject(candidate).list_times(zone, listed_at)[:1]:
                 yield interval.start, interval.end

@@ -11,7 +11,6 @@ from parley.events.room import (
     BallotCast,
     PassEnded,
     PassStarted,
-    PlanAdvised,
     PositionWritten,
     ResultReached,
     RoundStarted,
@@ -103,7 +102,6 @@ class Debate:
 
     Attributes:
         contributions: Those of all the other lists, and unchecked drafts.
-        quotes: What ballots on a plan may repeat.
         openings: Each twin's latest, by person.
         is_pass_wanted: Something since the start of the last pass calls for another.
         has_unheard: A message has come since then.
@@ -114,9 +112,7 @@ class Debate:
         self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
-        self.quotes: list[Contribution[tuple[Source, ...]]] = []
         self.texts: list[Contribution[DraftRecord]] = []
-        self.advice: list[Contribution[PlanAdvised]] = []
         self.openings: dict[str, Opening] = {}
         self.is_pass_wanted = True
         self.has_unheard = False
@@ -212,11 +208,6 @@ class Debate:
         corrections = [note for note in self.notes if note.is_own]
         note = _find_latest(corrections, person) or _find_latest(self.notes, person)
         return note.content if note and note.hidden_at is None else ()
-
-    def get_quotes(self, person: str) -> tuple[Source, ...]:
-        """Return what the review of a plan may repeat under a person's name."""
-        quotes = _find_latest(self.quotes, person)
-        return quotes.content if quotes and quotes.hidden_at is None else ()
 
     def get_mode(self, person: str) -> SpeakingMode | None:
         """Return how a twin took part in its latest pass, or None before its first."""
@@ -324,9 +315,6 @@ class Debate:
                     self._add_message(self.messages, message, version)
             case BallotCast(ballot=ballot, is_check=True):
                 self.passes[-1].checks[ballot.person] = ballot.struck_lines
-            case BallotCast(ballot=ballot) if ballot.quotes or self.quotes:
-                ids = [quote.id for quote in ballot.quotes]
-                self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
             case TextDrafted(text=text, has_rival=has_rival, is_correction=is_correction):
                 if is_correction:
                     self._retired.append(version)
@@ -338,8 +326,6 @@ class Debate:
                 self.passes[-1].end = end
                 if text:
                     self._add(self.texts, Contribution(text, version, is_derived=True))
-            case PlanAdvised() as advised:
-                self._add(self.advice, Contribution(advised, version, is_derived=True))
             case ResultReached(closed_by=str(), result=result) if result.winner and result.winner.wording:
                 self._adopted.append(Contribution(result.winner, version))
 

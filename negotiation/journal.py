@@ -3,7 +3,6 @@
 import asyncio
 import logging
 import sys
-from calendar import SATURDAY
 from collections import defaultdict
 from collections.abc import Callable, Collection, Coroutine, Iterator, Mapping, Sequence
 from datetime import date, datetime
@@ -119,16 +118,16 @@ class _Decision:
         self._proposal = self._config.proposal
 
     def book(self) -> dict[str, Booking]:
-        """Build each participant's booking of the winner's times and work. A plan books nothing until it is accepted.
+        """Build each participant's booking of the winner's times and work.
 
         An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
         """
         proposal = self._proposal
         winner = self._result.winner
-        if winner is None or self._history.awaits_acceptance(self._record):
+        if winner is None:
             return {}
 
-        has_work = bool(proposal.tasks) or (proposal.plan is not None and winner.label == "yes")
+        has_work = bool(proposal.tasks)
         parts = list(self._list_timed_parts(winner))
         effects = list_effects(proposal.project_context, self._result)
         replaces = proposal.list_replaced(precedent for precedent, effect in effects.items() if effect == "replaced")
@@ -160,19 +159,10 @@ class _Decision:
         }
 
     def _spread_work(self, person: str, winner: Option) -> Daily:
-        """Return a person's hours of work by day, each task spread evenly over its days.
-
-        A plan's review does not know the person's working days, so it takes weekdays.
-        """
+        """Return a person's hours of work by day, each task spread evenly over its days."""
         proposal = self._proposal
         work: defaultdict[date, float] = defaultdict(float)
-        if proposal.plan:
-            for item, period in proposal.plan.date_work(person, ZoneInfo(proposal.timezone)).items():
-                days = period.list_days() if period else []
-                days = [day for day in days if day.weekday() < SATURDAY] or days
-                for day in days:
-                    work[day] += item.hours / len(days) if item.hours else (item.weekly_hours or 0) / 5
-        elif proposal.period and (tasks := proposal.list_work(winner.choices, person)):
+        if proposal.period and (tasks := proposal.list_work(winner.choices, person)):
             hours = find_working_hours(person, Opinions(proposal, self._record.ballots), proposal.period)
             if hours.if_need_be and hours.is_exceeded(tasks):
                 hours = hours.if_need_be
@@ -195,7 +185,7 @@ class _Decision:
 
         A month takes no time, and nor does the day on which a menu is served or a task is due.
         """
-        subject = issue.find_booked(candidate)
+        subject = issue.find_subject(candidate)
         zone = ZoneInfo(self._proposal.timezone)
         times = subject.list_times(zone, self._proposal.asked_at)
         slots = [build_slot(interval, option, zone) for interval in times]

@@ -94,8 +94,7 @@ def _describe_vote(
         given, proposal, paper.options, find_twin_ratings(history, person), _collect_adopted(history), why
     )
     if isinstance(given, CandidateAnswer):
-        ballots = [count.ballots[person] for count in history.rounds if person in count.ballots]
-        return replace(lesson, objections=[objection for ballot in ballots for objection in ballot.objections])
+        return lesson
 
     submissions = history.get_submissions()
     own = OwnVote(person, submissions)

@@ -54,7 +54,7 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
     if result.waiting_for or find_next_pass(history):
         return None
     if not history.get_config().wait_for_people:
-        return None if history.is_unjudged_plan(result) else "twins"
+        return "twins"
     return "answered" if _has_all_answers(history, result, members) else None
 
 
@@ -139,7 +139,7 @@ def _check_guests(history: RoomHistory) -> None:
 def _check_pass(history: RoomHistory, request: PassRequested) -> None:
     """Raise RequestError (409) if the room cannot hold another pass of the debate on this request."""
     if not history.get_config().has_debate:
-        raise RequestError("A poll or a plan has no debate.", 409, "Vote, or write a comment.")
+        raise RequestError("A poll has no debate.", 409, "Vote, or write a comment.")
     if history.status != "open":
         raise RequestError("The twins debate only while the room is open.", 409, "Confirm or reopen it first.")
     if request.person and not history.debate.passes_left:
@@ -214,8 +214,8 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
     """Return what a closed room appends: the submission, the submission after a reopening, or nothing.
 
-    Only an answer about a limit reopens it without being asked to. When the organiser accepts a plan or the best
-    attended time, it is counted once more and closes at once.
+    Only an answer about a limit reopens it without being asked to. When the organiser accepts the best attended time,
+    it is counted once more and closes at once.
 
     Raises:
         RequestError: The submission needs an open room (409).
@@ -230,7 +230,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
             return reopened
         case CloseRequested(accept=accept):
             accepts_time = accept is not None and not history.has_result
-            return reopened if accepts_time or history.awaits_acceptance(history.current) else []
+            return reopened if accepts_time else []
         case IssuesReviewed() if not _needs_recount(history, submission, now):
             return []
         case IssuesReviewed():

@@ -112,7 +112,7 @@ def _derive_next_id(history: RoomHistory, person: str, text: str) -> str:
 def _require_debate(history: RoomHistory) -> None:
     """Raise RequestError (409) if the room has no debate."""
     if not history.get_config().has_debate:
-        raise RequestError("A poll or a plan has no positions or notes.", 409, "Vote, or write a comment.")
+        raise RequestError("A poll has no positions or notes.", 409, "Vote, or write a comment.")
 
 
 def _refuse_credentials(text: str) -> None:

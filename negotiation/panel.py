@@ -14,11 +14,10 @@ from weakref import WeakValueDictionary
 
 from pydantic import TypeAdapter
 
-from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids, read_plan_context
+from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
 from negotiation.deadline import is_closing
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.plans.review import advise_planner
 from negotiation.tally import Count, count_room
 from negotiation.turns import list_heard, run_together
 from negotiation.validation import admit_ballot, uphold_vetoes
@@ -44,7 +43,7 @@ from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import DraftRecord, Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
-from parley.rooms.submissions import ContextChanged, CountRetried, Joined, ProfileChanged, Reopened
+from parley.rooms.submissions import CountRetried, Joined, ProfileChanged, Reopened
 from parley.system.concurrency import BATCH_SIZE
 from parley.text.words import fold_text
 
@@ -94,8 +93,7 @@ class RoundContext:
         proposal = config.proposal
         sources = await self.project.load_room_sources(config)
         if (proposal.project_context.llm_failure or _is_stale(proposal, sources)) and record.context is None:
-            read = read_plan_context if proposal.plan else ContextReader.read
-            context = await read(self.project.reader, proposal, sources)
+            context = await self.project.reader.read(proposal, sources)
             precedents = proposal.project_context.precedents
             kept = [precedent for precedent in precedents if precedent.is_confirmed or context.lacks_decisions]
             await self._write(_update_precedents(context, kept, sources))
@@ -117,7 +115,7 @@ class RoundContext:
         history = self.journal.history
         reader = self.project.reader
         lock = _closing_locks.setdefault(history.get_config().proposal.project, asyncio.Lock())
-        readings_left = _MAX_CLOSING_READINGS if reader.model and not history.get_config().proposal.plan else 0
+        readings_left = _MAX_CLOSING_READINGS if reader.model else 0
         while True:
             config = history.get_config(history.current)
             async with lock:
@@ -140,11 +138,6 @@ class RoundContext:
         config = history.get_config(history.current)
         context = config.proposal.project_context
         new = [source for source in sources if source.source not in context.checked]
-        if config.proposal.plan:
-            if new and result.is_firm:
-                await self.journal.write(Submitted(submission=ContextChanged()))
-                raise RoundSuperseded
-            return
 
         found = await reader.read(history.merge_candidates(history.current), new)
         failure = context.llm_failure or found.llm_failure
@@ -157,18 +150,10 @@ class RoundContext:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
         context = history.get_context(history.current)
-        if self.project is None or history.get_config().proposal.plan or not (context.rules or context.precedents):
+        if self.project is None or not (context.rules or context.precedents):
             return
         proposal = history.merge_candidates(history.current, draft)
         await self._write(await self.project.reader.judge_new_options(proposal))
-
-    async def advise_on_plan(self, count: Count) -> None:
-        """Journal an LLM's changes and additions to a plan, unless it has written them since the last ballot."""
-        history = self.journal.history
-        model = self.project.reader.model if self.project else None
-        is_advised = any(advice.version > history.current.first_event for advice in history.debate.advice)
-        if model and history.get_config().proposal.plan and history.current.asked and not is_advised:
-            await self.journal.write(await advise_planner(model, history, count))
 
     async def _write(self, context: ProjectContext) -> None:
         """Journal the context if it has changed."""

@@ -64,7 +64,6 @@ _PENDING: dict[PendingReason, str] = {
     "limit": "Some details are still to be confirmed.",
     "import": "Some files or messages had not been read at the time of the count.",
     "unrated": "Not everybody's preferences could be taken into account.",
-    "unchecked": "Not all of the plan could be checked for everybody.",
     "absent": "No twin has checked it for {people}.",
     "unread": "Some files or messages were not read, so it has not been fully checked.",
     "context": "The project's context may rule it out; whoever asked can confirm it.",
@@ -253,10 +252,6 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     status = "Best guess" if result.is_best_guess and result.outcome != "tied" else _OUTCOMES[result.outcome]
     if result.provisional:
         status = "Provisional, and chosen at random after a tie" if result.outcome == "tied" else "Provisional"
-    if asked.plan and (_is_refusal(result.winner, asked) or result.outcome == "tied"):
-        return "The plan needs changes."
-    if asked.plan:
-        return "The plan is accepted." if status == "Decided" else f"{status}: the plan is accepted."
     return f"{status}: {label_winner(result.winner, asked).removesuffix('.')}."
 
 
@@ -266,8 +261,6 @@ def _state_lead(history: RoomHistory, result: Result) -> str:
     winner = result.winner
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
-    if history.is_unjudged_plan(result) and not (result.turnout or result.waiting_for):
-        return "The twins cannot judge this plan. Waiting for people to answer."
 
     if _awaits_consent(result):
         lead = _AWAITING_CONSENT
@@ -499,7 +492,7 @@ class _Writer:
         asked = self._asked
         chosen = {part.issue: part for part in winner.choices}
         optional = [member.label for member in self._result.members if member.status == "optional"]
-        is_in_headline = asked.plan or (len(asked.issues) == 1 and not optional)
+        is_in_headline = len(asked.issues) == 1 and not optional
         for issue in () if is_in_headline else asked.shared_issues:
             choice = chosen.get(issue.name)
             label = choice.label if choice else "left open, because nobody proposed anything"
@@ -526,8 +519,6 @@ class _Writer:
             return ""
         if winner.wording:
             return "The mediator proposed it, and most ballots accept it."
-        if asked.plan:
-            return "The plan was counted item by item. Its review has the findings."
         if any(issue.goal == "give_up" for issue in asked.issues):  # a note says what wins
             return ""
         if asked.counting_note:
@@ -676,7 +667,7 @@ class _Writer:
         reasons = {
             "Over budget": [candidate.label for candidate in self._asked.list_over_budget()],
             "Already past": [part.label for part in result.ineligible if part.reason == "past"],
-            "Ruled out": [] if result.accepted or self._asked.plan else ruled_out,
+            "Ruled out": [] if result.accepted else ruled_out,
             "Refused by most who have a view": [part.label for part in result.ineligible if part.reason == "refused"],
             "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }

@@ -193,7 +193,6 @@ class Room:
         if self._is_superseded():
             raise RoundSuperseded
 
-        await self._context.advise_on_plan(count)
         async with self._context.check_decisions(count.result):
             await commit_result(self._journal, count.result, self._participants, count, self._learner)
 

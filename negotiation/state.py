@@ -26,7 +26,6 @@ from parley.events.room import (
     DaysProposed,
     PassEnded,
     PassStarted,
-    PlanAdvised,
     PoolBuilt,
     PositionWritten,
     ResultReached,
@@ -268,16 +267,6 @@ class RoomHistory:
         if self.is_secret:
             return self.current if self.current.closed_by and self.status != "open" else None
         return self.last_count if self.last_count.result else None
-
-    def awaits_acceptance(self, record: CountState) -> bool:
-        """Return whether, as of a round, a plan was left to the twins to review, and nobody has asked to close it."""
-        config = self.get_config(record)
-        is_review = config.proposal.plan is not None and not config.wait_for_people
-        return is_review and not self.get_submissions(record).select(CloseRequested)
-
-    def is_unjudged_plan(self, result: Result | None) -> bool:
-        """Return whether a result says that no twin can judge the room's plan, so that people have to."""
-        return result is not None and result.outcome == "no_opinion" and self.get_config().proposal.plan is not None
 
     def list_since_closing[Selected](self, kind: type[Selected]) -> list[Selected]:
         """Return the submissions of one type since the room last closed, or all if it never has. Oldest first."""
@@ -527,7 +516,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
             record.questions |= {question.id: question for question in result.questions}
         case SupersessionConfirmed():
             record.confirmations += (event,)
-        case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded() | PlanAdvised():
+        case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded():
             pass  # the debate has them
         case ActionRecorded() | RoomSummarised():
             pass

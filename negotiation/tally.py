@@ -24,13 +24,13 @@ from negotiation.outcomes.attendance import (
 from negotiation.outcomes.mediated import Challenge, admit_mediated, is_known
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
 from negotiation.outcomes.turnout import count_turnout, find_unrated
-from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_blockers, list_silent
+from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_silent
 from negotiation.people.counted import apply_own_vote, count_ballot
 from negotiation.people.own_vote import OwnVote
 from negotiation.questions import select_questions
 from negotiation.state import RoomHistory
 from negotiation.validation import recall_ballot
-from parley.context import UNCHECKED_DECISIONS, ContextCheck
+from parley.context import ContextCheck
 from parley.issues.choice import SubsetIssue
 from parley.options import MEDIATED, REFUSED_BELOW, Option
 from parley.rooms.ballots import Ballot, CountedBallot, Rating
@@ -95,7 +95,7 @@ def count_room(
     """
     teller = _Teller(history, now, draft)
     free = teller.hold_contest(known)
-    unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
+    unrated = find_unrated(free.whole, teller.votes) if teller.config.wait_for_people else {}
     contest = teller.bar_unrated(free, unrated)
     if teller.is_blind_lead(contest):
         contest = replace(contest, ending=Ending("no_opinion"))
@@ -178,11 +178,6 @@ class _Teller:
         self.breach = ""
         if draft or merged.mediated:
             self._mediated, self.breach = admit_mediated(Opinions(self.proposal, self._ballots, now))
-
-    @property
-    def waits(self) -> bool:
-        """Whether the room waits for people's ratings. A plan is reviewed, not rated."""
-        return self.config.wait_for_people and self.proposal.plan is None
 
     def _gather_ballots(self) -> Iterator[Ballot]:
         """Yield the ballot of each person who holds a veto, with their own vote applied.
@@ -277,7 +272,13 @@ class _Teller:
         """Return whether nobody knows anything about the winner, and the room still waits for its first answer."""
         winner = contest.ending.winner
         has_answer = any(own.is_given or own.has_responded for own in self.votes.values())
-        if winner is None or has_answer or not self.waits or self._history.has_result or is_closing(self._history):
+        if (
+            winner is None
+            or has_answer
+            or not self.config.wait_for_people
+            or self._history.has_result
+            or is_closing(self._history)
+        ):
             return False
 
         inputs = contest.whole
@@ -350,7 +351,6 @@ class _Teller:
             questions=tuple(questions),
             blind_questions=blind_questions,
             members=members,
-            blockers=tuple(list_blockers(inputs)) if winner else (),
             ineligible=tuple(contest.listed.eligibility.ineligible),
             best_attended=list_best_attended(inputs) if ending.outcome == "all_vetoed" else (),
             accepted=contest.accepted if winner else None,
@@ -374,7 +374,7 @@ class _Teller:
             unsure = (UsefulRating(person, target) for person in challenge.list_decisive_guesses())
             guesses += (guess for guess in unsure if not _agrees(self.votes[guess.person], contest))
 
-        if self.proposal.plan or contest.accepted or (ending.winner and ending.winner.wording):
+        if contest.accepted or (ending.winner and ending.winner.wording):
             return guesses
         if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
             scorers = {person for person, own in self.votes.items() if own.scores or _agrees(own, contest)}
@@ -427,11 +427,10 @@ def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> boo
 def _cite_context(inputs: TallyInput, winner: Option | None) -> tuple[ContextCheck, ...]:
     """Return what the project's context ruled out, and what it says about the result."""
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
-    if inputs.proposal.plan and inputs.proposal.project_context.lacks_decisions:
-        checks.append(ContextCheck.cite(UNCHECKED_DECISIONS, "unknown", "the plan"))
     if inputs.proposal.project_context.llm_failure and winner:
-        label = "the plan" if inputs.proposal.plan else "the result"
-        checks.append(ContextCheck(source="", origin="entry", quote=_UNREAD_CONTEXT, status="unknown", label=label))
+        checks.append(
+            ContextCheck(source="", origin="entry", quote=_UNREAD_CONTEXT, status="unknown", label="the result")
+        )
     checks += check_choices(inputs.proposal, winner.choices if winner else ())
     return tuple(dict.fromkeys(checks))
 

@@ -43,8 +43,6 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
         working_hours=ballot.working_hours,
         coarse_hours=ballot.coarse_hours,
         needs_period=ballot.needs_period,
-        objections=ballot.objections,
-        quotes=ballot.quotes if proposal.plan and not proposal.is_secret else (),
         max_tasks=ballot.max_tasks,
         importing=ballot.importing,
         is_import_long=ballot.is_import_long,

@@ -15,7 +15,6 @@ from negotiation.outcomes.responses import choose_first_step, find_leader, find_
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
 from negotiation.parsing.interface import QuestionParser
-from negotiation.plans.review import build_review
 from negotiation.record import build_record
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
@@ -45,7 +44,6 @@ from parley.rooms.public import (
     MessageFrame,
     OptionTotal,
     OwnPart,
-    PlanReview,
     PublicBallot,
     PublicConfig,
     PublicMessage,
@@ -149,7 +147,6 @@ class RoomState(_Shown):
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord
     result: PublicResult | None
-    review: PlanReview | None = Field(description="The findings by item, if the room is about a plan.")
     conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
     grid: VoteGrid | None = Field(description="The votes cast by hand, unless they are secret.")
     issues: list[Issue]
@@ -304,7 +301,6 @@ class RoomView:
             winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
             record=record,
             result=result,
-            review=build_review(shown, record),
             conversation=shown.list_messages(),
             grid=shown.votes.build_grid() if shown.shows_votes else None,
             issues=shown.list_issues(),

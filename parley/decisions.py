@@ -90,7 +90,6 @@ class LogEntry(Value):
         decision: It ends when its room closes again, or its entry is replaced.
         headline: Its room's result in code's words, which nobody can withdraw. Empty if it has no room.
         related: The IDs of the decisions of which nobody has said whether it replaces them.
-        first_version: For a plan, the room of its first version.
         options: The labels of the options and tasks that its question listed.
         voters: The IDs of the people whose scores counted.
         is_by_few: Fewer than half of them had an opinion.
@@ -102,7 +101,6 @@ class LogEntry(Value):
     headline: str = ""
     replaces: tuple[Supersession, ...] = ()
     related: tuple[str, ...] = ()
-    first_version: RoomId | None = None
     options: tuple[str, ...] = ()
     voters: tuple[str, ...] = ()
     is_by_few: bool = False
@@ -118,14 +116,10 @@ class LogEntry(Value):
         """Return the decision in one line, or only its item with this position."""
         decision = self.decision
         question = decision.question[:_MAX_QUOTED_CHARS]
-        if item is None and self.first_version:
-            return f"The accepted plan {question}"
         if item is None:
             return f"{question} {decision.status}: {decision.result}"
 
         question = shorten(question, _MAX_REPEATED_CHARS, placeholder="…")
-        if self.first_version:
-            return f"Accepted as part of the plan {question}: {decision.items[item]}"
         return f"{question} {decision.status}, among other things: {decision.items[item]}"
 
 
@@ -239,6 +233,5 @@ class LinkedDecision(Value):
         if not items:
             last = max(overturned.values(), key=lambda item: item.at)
             return decision.replace(invalid_at=min(last.at, decision.invalid_at or END_OF_TIME), superseded_by=last.by)
-        if not self.entry.first_version:
-            decision = decision.replace(result="; ".join(items))
+        decision = decision.replace(result="; ".join(items))
         return decision.replace(items=items, overturned=tuple(overturned.values()))

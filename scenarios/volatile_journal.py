@@ -193,11 +193,6 @@ class VolatileJournal:
         found = select(await self.read_all(stream), kind)
         return [stored for stored in found if _get_subject(stored.event) == subject]
 
-    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
-        """Return the answers about their limits that a twin's person gave in the room with this ID."""
-        choices = select(await self.read_all(stream), ChoiceMade)
-        return [choice for choice in choices if (answer := choice.event.decision.answer) and answer.room == room]
-
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
         turns = select(await self.read_all(twin_address(person)), MessageSent, MessageAnswered)

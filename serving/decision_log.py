@@ -19,7 +19,6 @@ from parley.context import ProjectDecision
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.identity import derive_id, project_group, room_address
-from parley.issues import Issue
 from parley.journal import StoredEvent, select
 from parley.ports import Embedder, FactGraph
 from parley.records import Fact
@@ -50,15 +49,14 @@ class DecisionLog:
     async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time and may answer a question, best first.
 
-        The newest decisions and plan follow the best matches, since a question about them names no topic.
+        The newest decisions follow the best matches, since a question about them names no topic.
         """
         log = await self.open(project)
-        newest = await log.list_held(at, NEWEST if query.strip() else MAX_DECISIONS, plans=1)
+        newest = await log.list_held(at, NEWEST if query.strip() else MAX_DECISIONS)
         matches = await log.search(query, at, MAX_DECISIONS) if newest else {}
-        plans = [decision for decision in newest if decision.entry.first_version]
 
         best = list(matches)[:BEST]
-        ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *plans, *matches, *newest]))
+        ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *matches, *newest]))
         return [FoundDecision.build(decision, at, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
     async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
@@ -182,7 +180,7 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
             entries[-1] = _end(entries[-1], closing)
             replaced = [Supersession(decision=entries[-1].decision.id)]
 
-        if _is_decision(history.get_config(record).proposal, closing.event.result):
+        if closing.event.result.winner:
             entry = _build_entry(history, record)
             entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
     return entries
@@ -197,13 +195,6 @@ def _list_context_entries(note: StoredEvent[NoteAdded], successor: StoredEvent |
     replaces = tuple(Supersession(decision=id) for id in note.event.replaces)
     entry = LogEntry(decision=decision, replaces=replaces)
     return [_end(entry, successor) if successor else entry]
-
-
-def _is_decision(asked: RoomQuestion, result: Result) -> bool:
-    """Return whether a result belongs in the log: it has a winner, which for a plan must be a firm yes."""
-    if result.winner is None or asked.plan is None:
-        return result.winner is not None
-    return result.winner.label == "yes" and result.outcome != "tied" and not result.provisional
 
 
 def _get_time(stored: StoredEvent) -> datetime:
@@ -245,16 +236,13 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
         binding=result.is_firm and "too_few" not in effects.values(),
         valid_at=_get_time(closing),
     )
-    if proposal.plan:
-        decision = decision.replace(question=proposal.issues[0].name, result="the plan is accepted")
 
-    ends = [issue.find_booked(candidate).end for issue, candidate in parts]
+    ends = [issue.find_subject(candidate).end for issue, candidate in parts]
     return LogEntry(
         decision=decision,
         headline=state_result(history, result),
         replaces=tuple(replaces),
         related=tuple(precedent.decision for precedent, effect in effects.items() if effect == "undetermined"),
-        first_version=proposal.first_version,
         options=tuple(proposal.list_labels()),
         over_at=max(filter(None, ends), default=None),
         is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
@@ -273,15 +261,7 @@ def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
 
     choices = {choice.issue: choice for choice in result.winner.choices}
     items: list[str] = []
-    for issue in _name_owners(proposal):
+    for issue in proposal.issues:
         if issue.name in choices:
             items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
-    return tuple(items) if len(items) > 1 or proposal.plan else ()
-
-
-def _name_owners(proposal: RoomQuestion) -> Sequence[Issue]:
-    """Return the question's issues, with the owners of a plan's items given by name instead of UID."""
-    if proposal.plan is None:
-        return proposal.issues
-    items = [item.replace(owner=item.owner and proposal.get_name(item.owner)) for item in proposal.plan.items]
-    return [proposal.issues[0].replace(plan=proposal.plan.replace(items=items))]
+    return tuple(items) if len(items) > 1 else ()

@@ -35,7 +35,6 @@ class DecisionQuery:
         cited: The IDs of decisions to include for as long as they stand.
         absent: The members who have no vote in the room.
         room: The room's ID. Its own earlier results are ignored.
-        first_version: The room of a plan's first version. No version binds another.
         with_unsettled: Include draws, guesses and provisional results, which a question can replace.
     """
 
@@ -43,14 +42,11 @@ class DecisionQuery:
     cited: Collection[str] = ()
     absent: Collection[str] = ()
     room: str = ""
-    first_version: str | None = None
     with_unsettled: bool = False
 
 
 def _list_search_texts(proposal: RoomQuestion) -> list[str]:
     """Return a question with the options that it does not name, or a plan's title and each of its items."""
-    if proposal.plan:
-        return [proposal.issues[0].name, *(item.description for item in proposal.plan.items)]
     return [add_unnamed(proposal.question, proposal.list_labels())]
 
 
@@ -92,8 +88,7 @@ def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Ite
     for linked in found:
         later = [successor for successor in linked.later if successor.entry.decision.room_id != query.room]
         decision = linked.replace(later=later).resolve()
-        plan = linked.entry.first_version
-        is_own = decision.room_id == query.room or (plan is not None and plan == query.first_version)
+        is_own = decision.room_id == query.room
         if decision.room_id and not (is_own or decision.invalid_at) and (decision.binding or query.with_unsettled):
             yield _cite(decision, linked.entry, query)
 
@@ -187,8 +182,7 @@ class ProjectContextService:
             cited=cited,
             absent=set(members).difference(proposal.participants),
             room=proposal.room,
-            first_version=proposal.first_version,
-            with_unsettled=proposal.plan is None,
+            with_unsettled=True,
         )
 
     async def _search_decisions(self, project: str, query: DecisionQuery) -> Sequence[ContextSource]:

@@ -4,7 +4,6 @@ The caller keeps the reading, so every replica can use it and nothing is left to
 which of the project's rules apply.
 """
 
-from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import override
 
@@ -17,14 +16,13 @@ from parley.settings import Settings
 from serving.auth.encryption import build_cipher
 
 _LIFETIME_S = 3600
-_MAX_READINGS = 2  # of a question, and of the plan that it submits
 
 
 class ReusingParser(QuestionParser):
     """Parses a question, unless it was given the reading of an equal request from the last hour.
 
     Attributes:
-        reading: The sealed results, between spaces. None if no LLM has read any, or if a cluster has no shared key.
+        reading: The sealed result. None if no LLM has read the question, or if a cluster has no shared key.
     """
 
     def __init__(self, parser: QuestionParser, settings: Settings, reading: str | None = None) -> None:
@@ -35,26 +33,19 @@ class ReusingParser(QuestionParser):
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
         """Return the sealed reading if it fits the request. Otherwise parse the question, and seal that."""
-        return await self.reuse(request, self._parser.parse)
-
-    async def reuse(
-        self, request: ParseRequest, read: Callable[[ParseRequest], Awaitable[ParsedQuestion]], key: str = ""
-    ) -> ParsedQuestion:
-        """Do the same with another way to `read` the request. `key` stands for all else that it depends on."""
-        sealed = (self.reading or "").split()[:_MAX_READINGS]
-        for token in sealed:
+        if self.reading:
             with suppress(InvalidToken, ValueError, RequestError):
-                unsealed = self._build_cipher(request, key).decrypt(token, _LIFETIME_S)
-                return ParsedQuestion.model_validate_json(unsealed)
+                return ParsedQuestion.model_validate_json(
+                    self._build_cipher(request).decrypt(self.reading, _LIFETIME_S)
+                )
 
-        parsed = await read(request)
+        parsed = await self._parser.parse(request)
         if parsed.parsed_by == "model":
             with suppress(RequestError):
-                token = self._build_cipher(request, key).encrypt(parsed.model_dump_json().encode()).decode()
-                self.reading = " ".join([*sealed, token])
+                self.reading = self._build_cipher(request).encrypt(parsed.model_dump_json().encode()).decode()
         return parsed
 
-    def _build_cipher(self, request: ParseRequest, key: str) -> Fernet:
+    def _build_cipher(self, request: ParseRequest) -> Fernet:
         """Derive a cipher from all that the LLM reads, so that no other request can open the reading."""
-        digest = derive_id("reading", key, request.today, request.model_dump_json(exclude={"asked_at"}))
+        digest = derive_id("reading", request.today, request.model_dump_json(exclude={"asked_at"}))
         return build_cipher(self._settings, f"reading {digest}")

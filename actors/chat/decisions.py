@@ -46,7 +46,6 @@ class FoundDecision:
     headline: str
     voters: Sequence[str]
     wordings: Sequence[str]
-    is_plan: bool
     is_amended: bool
     is_doubted: bool
     project: str = ""
@@ -64,8 +63,7 @@ class FoundDecision:
             wordings.append(replaced.search_text if link.item is None else replaced.decision.items[link.item])
 
         is_amended = any(link.item is not None and link.entry.decision.valid_at > at for link in linked.later)
-        is_plan = entry.first_version is not None
-        return cls(decision, entry.headline, entry.voters, wordings, is_plan, is_amended, linked.is_doubted)
+        return cls(decision, entry.headline, entry.voters, wordings, is_amended, linked.is_doubted)
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite the decision. Unless `in_full`, only the few items that best match `query` are listed."""

@@ -14,7 +14,7 @@ from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.lines import MAX_DETAILED, sort_by_date, write_line
-from parley.profile.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage, SelectedEvidence
+from parley.profile.matching import MatchOption, MatchRequest, Passage, SelectedEvidence
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
 from parley.profile.wording import word_statement
@@ -64,8 +64,7 @@ def present_evidence(request: MatchRequest, options: Sequence[MatchOption], shar
     soft = soft[: ceil(share * len(soft))]
     detailed = [*profile.limits, *soft[:MAX_DETAILED]]
 
-    scale = share * (PLAN_EVIDENCE_SCALE if request.plan_title else 1)
-    passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * scale)
+    passages = _take_within(_present_passages(request, detailed), PASSAGE_CHARS * share)
     details = {entry.id: _list_details(entry, profile.timezone, passages) for entry in detailed}
     return [
         *(
@@ -87,7 +86,6 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
     data: dict[str, object] = {
         "project": select_project_notes(request),
         "question": request.question,
-        "plan": request.plan_title,
         "person": request.profile.name,
         "evidence": {number: source.fields for number, source in evidence.items()},
         "conversation": [_present_message(message, request.timezone) for message in request.conversation],

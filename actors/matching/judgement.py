@@ -22,7 +22,6 @@ from actors.matching.limits import ScreenedOption, screen_typed
 from actors.matching.prompts import (
     CHECK_PROMPT,
     JUDGE_PROMPT,
-    PLAN_PROMPT,
     CheckedText,
     Judgement,
     Judgements,
@@ -44,7 +43,7 @@ from parley.profile.matching import (
 from parley.system.concurrency import run_scoring
 
 BATCH_SIZE = 32
-"""Options per call. Each call repeats the evidence and the debate. A plan or a mediator's text is read whole."""
+"""Options per call. Each call repeats the evidence and the debate. A mediator's text is read whole."""
 
 MAX_EXPLANATION_CHARS = 300
 
@@ -69,7 +68,7 @@ async def judge_options(
         screen: Checks an option in code first.
     """
     options = await run_scoring(lambda: [screen(request, option) for option in request.options])
-    batches = [options] if request.plan_title or request.check else batched(options, BATCH_SIZE)
+    batches = [options] if request.check else batched(options, BATCH_SIZE)
     return await _judge_batches(model, request, batches)
 
 
@@ -150,8 +149,7 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[Screen
     if request.check:
         return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
 
-    prompt = PLAN_PROMPT if request.plan_title else JUDGE_PROMPT
-    return await ask_and_read(model, build_messages(prompt, request, data), Judgements, read)
+    return await ask_and_read(model, build_messages(JUDGE_PROMPT, request, data), Judgements, read)
 
 
 def _needs_llm(request: MatchRequest, batch: Sequence[ScreenedOption], sources: Sequence[PromptEvidence]) -> bool:

@@ -62,7 +62,7 @@ Give two options the same rating only if you cannot tell which they would pick.
 
 Ratings. If the question asks what to drop or avoid, a high rating means that they want it dropped or avoided. For a \
 statement or a motion, rate their agreement. For a `task`, rate their skill and willingness to do it themselves. For \
-a gift, weigh what they know of its recipient. Rate an item of a `plan` or of a set on its own. Leave appointments \
+a gift, weigh what they know of its recipient. Rate an item of a set on its own. Leave appointments \
 and entries about free or preferred hours out of the rating, because code adds them. If they oppose the main point \
 of a written proposal, stay below 2.5 unless it meets their condition or removes their reason.
 
@@ -81,16 +81,6 @@ help, but no claim shows that something is safe for them. Never name or \
 quote another member in a reason."""
 """Job `MATCH`: rate options and check limits. Code reads the numbers, and only the person reads the reasons."""
 
-PLAN_PROMPT = f"""{JUDGE_PROMPT}
-
-The options are the items of one `plan`, and a rating below 2 asks the planner to change that item. Read each to its \
-end: if any detail goes against what this person has said or a condition that they set, rate it below 2 and cite that \
-as opposing, however much they like the rest. Otherwise give at least 2, also if they would merely have done it \
-differently, or if it leaves out something that they want. An item that is the `work_of` somebody else takes none of \
-this person's time, and no limit or dislike about the work that they themselves do applies; their views and principles \
-about its result still do. Code adds up the hours of their own work, so leave those out of the rating. An item that is \
-nobody's work uses their hours only if it says so. Use may_break only for a risk that the item's own words raise."""
-"""Job `MATCH`, for the items of a plan. Its answer is read like that of `JUDGE_PROMPT`."""
 
 CHECK_PROMPT = f"""\
 A mediator has written a text that the whole group is about to read. You check it for one `person`, whom you know \

@@ -136,9 +136,6 @@ class _Checker:
         self._is_task = option.kind == "task"
         self._is_time = is_only_a_time(option)
         self._is_delegated = candidate.owner not in (None, request.profile.person)
-        self._is_item = bool(request.plan_title)
-        kinds = set(attributes.categories) or ({"task"} if candidate.owner else set())
-        self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
 
         # Three sources tell the option's categories: what its issue asks for, what it names, and what is stated.
         self._topics: Collection[Topic] = request.topics.get(option.issue, TOPICS)
@@ -233,8 +230,6 @@ class _Checker:
             return False
         if (self._named | self._stated) & MEALS:
             return True
-        if self._is_inedible_item:
-            return False
         if self._named and not self.label.unrecognised:
             return "place" in self._named and bool(self._asked & MEALS)
         # Only the first phrase can show that it is something else: anybody can append words to a dish.
@@ -248,7 +243,7 @@ class _Checker:
         if (self._named | self._stated) & OUTINGS:
             return True
         is_something_else = bool(self._named) and self._named <= MEALS | {"item"} and not self.label.unrecognised
-        return not (is_something_else or self._is_inedible_item)
+        return not is_something_else
 
     def _may_be_work(self) -> bool:
         """Whether the option is called a task, or names physical work. "React" alone may be a framework."""

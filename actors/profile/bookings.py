@@ -86,7 +86,7 @@ def _list_times(proposal: RoomQuestion) -> list[tuple[Issue, Interval]]:
 
     times: list[tuple[Issue, Interval]] = []
     for issue in proposal.issues:
-        subjects = [subject for candidate in issue.candidates for subject in issue.list_checked(candidate)]
+        subjects = map(issue.find_subject, issue.candidates)
         for subject in subjects:
             times += [(issue, time) for time in subject.list_times(ZoneInfo(proposal.timezone), proposal.asked_at)]
     return times
@@ -95,9 +95,9 @@ def _list_times(proposal: RoomQuestion) -> list[tuple[Issue, Interval]]:
 def _is_part(issue: Issue, time: Interval, slots: Sequence[Slot]) -> bool:
     """Return whether a time that an issue could choose belongs to the occasion that is booked in these slots.
 
-    A place, a task or a plan may share a booked time. Another meeting has to be a part of booked days.
+    A place or a task may share a booked time. Another meeting has to be a part of booked days.
     """
-    if issue.may_share_time:
+    if not issue.decides_time:
         return any(slot.overlaps(time) for slot in slots)
     days = (slot for slot in slots if slot.all_day and (slot.start, slot.end) != (time.start, time.end))
     return any(slot.start <= time.start and time.end <= slot.end for slot in days)

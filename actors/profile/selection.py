@@ -264,15 +264,13 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
 
 
 def _find_period(proposal: RoomQuestion) -> _Period | None:
-    """Return the span of a question's tasks, its plan, and each issue whose candidates all have a time, or None."""
+    """Return the span of a question's tasks and of each issue whose candidates all have a time, or None."""
     periods: list[_Period | None] = []
     now = proposal.asked_at
-    work = proposal.plan.period if proposal.plan else proposal.period
+    work = proposal.period
     if work:
         days = span_days(work.start, work.end, load_zone(proposal.timezone))
         periods.append((days.start, days.end))
-    if proposal.plan and proposal.plan.dates:
-        periods.append(_find_own_period(proposal.plan.dates, now))
 
     for issue in proposal.issues:
         own = [_find_own_period(subject, now) for subject in issue.list_subjects()]

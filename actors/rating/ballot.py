@@ -56,7 +56,7 @@ async def cast_ballot(
     explanations: dict[str, dict[str, str]] = {}
     unmet: set[str] = set()
     for name, scores in listed.scores.items():
-        explained = {id: rating.explanation for id, rating in scores.ratings.items() if rating.explanation}
+        explained = {id: rating.explanation for id, rating in scores.items() if rating.explanation}
         if explained:
             explanations[name] = explained
         for assessment in listed.checks[name].values():
@@ -103,7 +103,6 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
         clashes=tuple(find_clashes(whole.profile, whole.proposal)),
         sum_limits=_find_sum_limits(whole),
         importance=listed.weights,
-        objections=tuple(objection for scores in listed.scores.values() for objection in scores.objections),
         has_unread=policy.whole.has_unread and may_have_topic(whole.proposal),
         llm_failure=whole.llm_failure,
         booking_version=policy.booking_version,

@@ -3,18 +3,16 @@
 The matcher sees one subject at a time. This adds what depends on the room and on the person's earlier answers.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import time, timedelta
 from functools import partial
 from itertools import chain, product
 
 from actors.matching.tables import check_limits
-from actors.rating import plans
-from actors.rating.workload import check_workload, list_capacities
+from actors.rating.workload import list_capacities
 from parley.attributes import LimitCheck, OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
-from parley.issues.plan import PlanIssue
 from parley.issues.request import names_candidate
 from parley.options import Candidate
 from parley.profile.agenda import has_stated_hours
@@ -38,24 +36,15 @@ type Checks = Sequence[LimitCheck]
 
 
 def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
-    """Map each thing to judge in an issue, such as a candidate, a task or a plan's item, to the matcher's input."""
-    name = _name_for_matcher(issue)
+    """Map each thing to judge in an issue, such as a candidate or a task, to the matcher's input."""
     lacks_hours = isinstance(issue, AssignmentIssue) and issue.hours is None
     options = {}
     for subject in issue.list_subjects():
         goal = "give_up" if issue.gives_up(subject) else "take"
         options[subject] = MatchOption(
-            issue=name, kind=issue.subject_kind, candidate=subject.original, goal=goal, lacks_hours=lacks_hours
+            issue=issue.name, kind=issue.subject_kind, candidate=subject.original, goal=goal, lacks_hours=lacks_hours
         )
     return options
-
-
-def _name_for_matcher(issue: Issue) -> str:
-    """Return the name under which the matcher sees an issue: its own, or just "plan".
-
-    A plan's title says nothing about any one item.
-    """
-    return "plan" if isinstance(issue, PlanIssue) else issue.name
 
 
 def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest:
@@ -63,12 +52,10 @@ def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest
 
     That is enough to check limits without an LLM.
     """
-    topics = find_topics_by_issue(proposal)
     return MatchRequest(
         profile=profile,
-        question="" if proposal.plan else proposal.question,
-        plan_title=proposal.question if proposal.plan else "",
-        topics={_name_for_matcher(issue): topics[issue.name] for issue in proposal.issues},
+        question=proposal.question,
+        topics=find_topics_by_issue(proposal),
         asked_at=proposal.asked_at,
         timezone=proposal.timezone,
         group_size=len(proposal.participants),
@@ -82,16 +69,14 @@ def check_issue(
     matches: Mapping[MatchOption, Assessment],
     *,
     for_owner: bool,
-    disclosed: Collection[str],
 ) -> dict[Candidate, Assessment]:
-    """Return the final assessment of each thing to judge in an issue, such as a candidate or a plan's item.
+    """Return the final assessment of each thing to judge in an issue, such as a candidate or a task.
 
-    The matcher's checks are amended by what the person knows, their night, their workload and their earlier answers.
+    The matcher's checks are amended by what the person knows, their night and their earlier answers.
 
     Args:
         matches: What the matcher found.
         for_owner: The person chose the options themselves, so no night is assumed.
-        disclosed: The IDs of the entries that others may know.
     """
     options = list_match_options(issue)
     checks: dict[Candidate, list[LimitCheck]] = {}
@@ -101,20 +86,14 @@ def check_issue(
         own = [check for check in matched if check.status != "unknown" or check.evidence_id not in elsewhere]
         checks[subject] = _apply_knowledge(own, option, profile, proposal, by_llm=matches[option].by_llm)
 
-    if isinstance(issue, PlanIssue):
-        checks = plans.drop_settled_doubts(checks, profile)
-    elif not for_owner:
+    if not for_owner:
         for subject, check in _check_nights(options, profile, proposal).items():
             checks[subject].append(check)
 
-    settled = {
+    return {
         subject: _settle(issue, subject, checks[subject], matches[option], profile, proposal)
         for subject, option in options.items()
     }
-    if isinstance(issue, PlanIssue):  # An earlier answer about one item says nothing about their sum.
-        for item, check in dict.fromkeys(check_workload(issue.plan, profile, proposal, disclosed)):
-            settled[item] = settled[item].replace(checks=(*settled[item].checks, check))
-    return settled
 
 
 def _settle(
@@ -236,8 +215,6 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) ->
     times = candidate.list_times(zone, proposal.asked_at)
     if not times and rule:
         times = expand(rule, Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD), zone) or []
-    if not times and proposal.plan and proposal.plan.dates:
-        times = proposal.plan.dates.list_times(zone)
 
     for span in times:
         closed = list(fact.intervals)

@@ -150,10 +150,9 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
     profile = evaluation.profile
     findings: _Findings = {}
     if rating.veto:
-        for subject in issue.list_checked(candidate):
-            for check in evaluation.checks[issue.name][subject].checks:
-                if check.status == "violated":
-                    findings[check.evidence_id] = "violated"
+        for check in evaluation.get_assessment(issue, candidate).checks:
+            if check.status == "violated":
+                findings[check.evidence_id] = "violated"
     elif rating.score <= _MAX_SOFT_SCORE and not issue.has_avoidable_items:
         dislikes = [entry for entry in profile.current if _is_strong_dislike(entry.value)]
         news = {entry.id for entry in dislikes if entry.stated_at >= query.since}

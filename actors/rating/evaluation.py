@@ -1,6 +1,6 @@
 """Evaluate a proposal for one person: the matcher's findings, then `checks`, then `scores`.
 
-Ballots, plan reviews, conflicts and recommendations all start from this evaluation. It never leaves the twin.
+Ballots, conflicts and recommendations all start from this evaluation. It never leaves the twin.
 """
 
 import re
@@ -17,8 +17,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.checks import build_bare_request, check_issue, excuse_absence, list_match_options
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
-from actors.rating.plans import assess_total
-from actors.rating.scores import IssueScores, RatingBuilder, Scorer
+from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
@@ -28,7 +27,6 @@ from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.estimates import Estimate
 from parley.profile.matching import (
-    PLAN_EVIDENCE_SCALE,
     MatchOption,
     MatchRequest,
     MatchResult,
@@ -51,7 +49,7 @@ class Evaluation:
     Attributes:
         matches: What the matcher found.
         checks: The final assessments, by issue name and subject.
-        scores: By the name of each issue that concerns the person.
+        scores: The ratings, by issue name and candidate ID.
         llm_failure: Why only arithmetic and the tables were used.
     """
 
@@ -59,7 +57,7 @@ class Evaluation:
     proposal: RoomQuestion
     matches: Mapping[MatchOption, Assessment]
     checks: Mapping[str, Mapping[Candidate, Assessment]]
-    scores: Mapping[str, IssueScores]
+    scores: Mapping[str, Mapping[str, PrivateRating]]
     llm_failure: LlmFailure | None
 
     @cached_property
@@ -77,12 +75,12 @@ class Evaluation:
         return {name: weight / sum(weights.values()) for name, weight in weights.items()}
 
     def get_assessment(self, issue: Issue, candidate: Candidate) -> Assessment:
-        """Return the assessment behind the rating on a candidate. A plan has one for each item instead."""
+        """Return the assessment behind the rating on a candidate."""
         return self.checks[issue.name][issue.find_subject(candidate)]
 
     def get_rating(self, issue: Issue, candidate: Candidate) -> PrivateRating:
         """Return the rating on one of an issue's candidates."""
-        return self.scores[issue.name].ratings[candidate.id]
+        return self.scores[issue.name][candidate.id]
 
     def list_ratings(self, issue: Issue) -> tuple[PrivateRating, ...]:
         """Return the ratings on an issue's candidates, in their order."""
@@ -131,20 +129,12 @@ class Evaluator:
 
     async def evaluate(self, profile: Profile, proposal: RoomQuestion) -> Evaluation:
         """Check and rate every candidate of a question for the person."""
-        options: list[MatchOption] = []
-        matches: dict[MatchOption, Assessment] = {}
-        plan = proposal.plan
-        for option in _list_options(proposal):
-            if plan and option.candidate == plan.total:
-                matches[option] = assess_total(plan, option.candidate, profile, len(proposal.participants))
-            else:
-                options.append(option)
-
+        options = _list_options(proposal)
         result = MatchResult(assessments=())
         if options:
             result = await self._match(await self.build_request(profile, proposal, options))
-        matches.update(zip(options, result.assessments, strict=True))
-        return await self._score(profile, proposal, matches, result.llm_failure)
+        matches = dict(zip(options, result.assessments, strict=True))
+        return self._score(profile, proposal, matches, result.llm_failure)
 
     async def check_text(self, listed: Evaluation, proposal: RoomQuestion, lines: Sequence[str]) -> Checked:
         """Rate the mediator's proposal and new candidates, and find the `lines` that misstate or expose the person.
@@ -164,7 +154,7 @@ class Evaluator:
         result = await self._match(request, listed.llm_failure)
 
         matches = {**listed.matches, **dict(zip(options, result.assessments, strict=True))}
-        evaluation = await self._score(profile, proposal, matches, result.llm_failure)
+        evaluation = self._score(profile, proposal, matches, result.llm_failure)
         wording = _rate_wording(evaluation, mediated, result.assessments[0]) if mediated else None
         return Checked(evaluation, wording, result.struck)
 
@@ -183,9 +173,8 @@ class Evaluator:
             if check:
                 queries += check.lines
             use = "advice" if self.for_owner else "ballot"
-            scale = PLAN_EVIDENCE_SCALE if proposal.plan else 1
             passages = await retrieve_passages(
-                self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
+                self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused
             )
         if policy:
             passages = (*_list_cited_posts(policy, proposal, passages), *passages)
@@ -249,7 +238,7 @@ class Evaluator:
         checked = await run_scoring(lambda: tuple(_check_after_failure(request, option) for option in request.options))
         return MatchResult(assessments=checked, llm_failure=failure)
 
-    async def _score(
+    def _score(
         self,
         profile: Profile,
         proposal: RoomQuestion,
@@ -257,18 +246,13 @@ class Evaluator:
         failure: LlmFailure | None,
     ) -> Evaluation:
         """Complete an evaluation from the matcher's findings: settle each issue's checks, then rate its candidates."""
-        policy = self.policy
-        disclosed: set[str] = set()
-        if proposal.plan and policy:
-            disclosed = {entry.id for entry in policy.list_sayable()}
-
-        scorer = Scorer(profile, proposal, self.uses_choices, failure is not None)
+        scorer = Scorer(profile, proposal, self.uses_choices)
         checks = {}
         scores = {}
         for issue in proposal.issues:
-            found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
+            found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner)
             checks[issue.name] = found
-            scores[issue.name] = await scorer.score_issue(issue, found)
+            scores[issue.name] = scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
@@ -291,7 +275,7 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
 
 
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
-    """List the distinct candidates, tasks and plan items to judge, in the form in which the matcher gets them."""
+    """List the distinct candidates and tasks to judge, in the form in which the matcher gets them."""
     return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
 
 

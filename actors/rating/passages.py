@@ -63,7 +63,6 @@ async def retrieve_passages(
     *,
     use: Use,
     unused: Sequence[ProfileEntry] = (),
-    scale: int = 1,
 ) -> tuple[Passage, ...]:
     """Return the pieces of the person's own text that are most relevant to the queries, best first.
 
@@ -74,29 +73,26 @@ async def retrieve_passages(
         fold: The person's folded journal.
         use: What they are read for.
         unused: Entries that must not count. Paragraphs that state one are left out.
-        scale: Multiplies the limits on searches, passages and characters.
     """
-    max_passages = scale * MAX_PASSAGES
-    max_chars = scale * MAX_CHARS
     visible = _VisibleText(fold, unused, use)
 
     try:
         namespace = await load_namespace()
-        memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
+        memories = list(islice(filter(visible.is_own, namespace.known.values()), MAX_PASSAGES + 1))
         memories.sort(key=lambda memory: (memory.metadata["created_at"], memory.metadata.get("start", 0), memory.id))
-        if len(memories) > max_passages or sum(len(memory.text) for memory in memories) > max_chars:
+        if len(memories) > MAX_PASSAGES or sum(len(memory.text) for memory in memories) > MAX_CHARS:
             search = MemoryQuery("", [fold.name], now, visible.is_searchable, is_topic=True)
-            memories = await _search(namespace, search, queries, scale)
+            memories = await _search(namespace, search, queries)
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
 
     passages: list[Passage] = []
     size = 0
-    own = list(islice(filter(visible.is_own, memories), max_passages))
+    own = list(islice(filter(visible.is_own, memories), MAX_PASSAGES))
     quotations = {} if use == "value_summary" else _find_quotations(own, namespace, visible)
     for memory in own:
-        quote = visible.read(memory) if size < max_chars else ""
+        quote = visible.read(memory) if size < MAX_CHARS else ""
         updates = visible.list_updates(memory) if quote else ()
         if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
             previous = namespace.find_question(memory, visible.is_searchable)
@@ -133,9 +129,9 @@ def _add_quotations(text: str, memory: Memory, quotations: Mapping[_Part, str]) 
     return f"{before}\n{text}\n{after}".strip() if before or after else ""
 
 
-async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:
+async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str]) -> list[Memory]:
     """Search the memories for each query, and interleave the results, so that no option crowds out the others."""
-    groups = batched(queries, ceil(len(queries) / (scale * MAX_SEARCHES)))
+    groups = batched(queries, ceil(len(queries) / MAX_SEARCHES))
     rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
     return list({memory.id: memory for memory in interleave(rankings)}.values())
 

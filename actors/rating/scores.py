@@ -3,29 +3,26 @@
 A rating has a score from 0 to 5, an optional veto, and the limits that could not be checked.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
-from actors.rating import plans
 from actors.rating.checks import find_inconvenient
 from actors.rating.precedents import apply_same_decisions
 from parley.attributes import LimitCheck
 from parley.issues import Issue
-from parley.issues.plan import PlanIssue
 from parley.options import EVEN_ODDS, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.profile.assessment import Assessment
 from parley.profile.base import Limit
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
-from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, quote_person
+from parley.profile.estimates import MAX_REASONS, NOTHING_KNOWN, Estimate, quote_person
 from parley.profile.food import Diet
 from parley.profile.matching import MatchOption, has_time
 from parley.profile.time import Availability
-from parley.rooms.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
+from parley.rooms.ballots import VIOLATION_CONFIDENCE, PrivateRating, Veto
 from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
-from parley.system.concurrency import run_scoring
 
 SPILLOVER = 0.4
 """How much wanting a task counts against giving it to somebody else, and the other way round."""
@@ -43,13 +40,6 @@ class Obstacles(NamedTuple):
     unknown_limits: tuple[str, ...] = ()
 
 
-class IssueScores(NamedTuple):
-    """The ratings on one issue by candidate ID, and for a plan the objections to its items."""
-
-    ratings: Mapping[str, PrivateRating]
-    objections: Sequence[Objection] = ()
-
-
 @dataclass(frozen=True)
 class Scorer:
     """Takes one person's ratings on the issues of a proposal.
@@ -61,23 +51,20 @@ class Scorer:
     profile: Profile
     proposal: RoomQuestion
     uses_choices: bool
-    has_llm_failed: bool = False
 
-    async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
-        """Rate each candidate of an issue from the assessments. For a plan, rate yes and no, and list objections."""
-        if isinstance(issue, PlanIssue):
-            return await run_scoring(self._score_plan, issue, assessments)
+    def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, PrivateRating]:
+        """Rate each candidate of an issue, by its ID, from the assessments."""
         ratings = self._score_drops(issue, assessments)
         taken = [candidate for candidate in issue.candidates if not issue.gives_up(candidate)]
         if not taken:
-            return IssueScores(ratings)
+            return ratings
 
         inconvenient = find_inconvenient(taken, self.profile, self.proposal)
         for candidate in taken:
             assessment = assessments[issue.find_subject(candidate)]
             is_inconvenient = candidate.id in inconvenient
             ratings[candidate.id] = self._rate(issue, candidate, assessment, is_inconvenient=is_inconvenient)
-        return IssueScores(ratings)
+        return ratings
 
     def _rate(
         self, issue: Issue, candidate: Candidate, assessment: Assessment, *, is_inconvenient: bool
@@ -174,32 +161,6 @@ class Scorer:
         elif self.uses_choices:
             having = apply_same_decisions(having, self.profile, "", listed.label)
         return having.mirror()
-
-    def _score_plan(self, issue: PlanIssue, items: Mapping[Candidate, Assessment]) -> IssueScores:
-        """Rate "yes" and "no" to a plan, and list the objections to its items.
-
-        A twin that could not read the plan, or knows nothing, leaves it to its person.
-        """
-        objections: list[Objection] = []
-        for item, assessment in items.items():
-            is_vetoed = bool(self._builder.find_obstacles(assessment).veto)
-            objections += plans.list_objections(item, assessment, self.profile, is_vetoed=is_vetoed)
-
-        whole = plans.merge_assessments(items)
-        veto, unknown = self._builder.find_obstacles(whole)
-        knows_nothing = not (self.profile.limits or whole.estimate or objections)
-        if issue.plan.unread or self.has_llm_failed or knows_nothing:
-            unknown = tuple(sorted([*unknown, "unchecked"]))
-        estimate = self._builder.estimate(whole)
-        is_disliked = estimate.score < NO_OPINION and any(objection.kind != "unknown" for objection in objections)
-        if not (veto or is_disliked) and estimate.in_favour < MIN_CLEAR_CONFIDENCE:
-            estimate = NOTHING_KNOWN._replace(evidence=estimate.evidence)
-
-        cited = tuple(dict.fromkeys([*estimate.evidence, *(objection.evidence_id for objection in objections)]))
-        declining = Estimate(estimate.mirror().score, estimate.confidence, evidence=cited, basis=estimate.basis)
-        yes = _build_rating("yes", estimate._replace(evidence=cited), Obstacles(veto, unknown))
-        no = _build_rating("no", declining, Obstacles())
-        return IssueScores({"yes": yes, "no": no}, objections)
 
 
 class RatingBuilder:

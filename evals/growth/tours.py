@@ -175,8 +175,6 @@ def planning(team: Team) -> None:
 
     team.visit("get_brief: topic", topic="dinner")
     team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
-    plan = team.visit("submit_plan", project=PROJECT, title=team.prose.make_word(), items=[{"label": "Visit a museum"}])
-    team.call("change_room", id=plan["room_id"], cancelled=True)
 
     note = team.visit("add_context", text=team.prose.make_sentence())
     team.visit("erase_context", note=note["id"])

@@ -80,10 +80,9 @@ class DecisionRows:
         """Return those of the project's decisions that have these IDs."""
         return await self._read("decisions_of_project_by_id", ids=list(ids)) if ids else []
 
-    async def list_held(self, at: datetime, limit: int, offset: int = 0, plans: int = 0) -> list[LinkedDecision]:
-        """List a page of the decisions that held at a time, newest first, and this many of the newest `plans`."""
-        page = {"limit": limit, "offset": offset, "plans": plans}
-        return await self._read("decisions_held", at=at, **page)
+    async def list_held(self, at: datetime, limit: int, offset: int = 0) -> list[LinkedDecision]:
+        """List a page of the decisions that held at a time, newest first."""
+        return await self._read("decisions_held", at=at, limit=limit, offset=offset)
 
     async def find_related(self, ids: list[str]) -> dict[str, list[LogEntry]]:
         """Return by ID the latest three decisions that may contradict one of these while both stand, oldest first."""
@@ -97,10 +96,6 @@ class DecisionRows:
     async def list_from(self, stream: str) -> list[LinkedDecision]:
         """List the decisions of the room with this address, oldest first."""
         return await self._read("decisions_of_source", source=stream)
-
-    async def list_accepted(self, first_version: str | None) -> list[LinkedDecision]:
-        """List the accepted versions of a plan that still hold. `first_version` is the ID of its first room."""
-        return await self._read("standing_plan_versions", plan=first_version)
 
     async def count_standing(self) -> int:
         """Count the decisions that still hold."""

@@ -54,7 +54,7 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 """Runs a named statement that selects events, with its parameters as keywords."""
 
 type RoomQuery = (
-    Literal["rooms_of_project", "room_of_proposal", "latest_plan_room", "open_rooms", "rooms_with_request"]
+    Literal["rooms_of_project", "room_of_proposal", "open_rooms", "rooms_with_request"]
     | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms", "latest_unconfirmed_room"]
     | Literal["open_rooms_of_person"]
     | Literal[
@@ -359,10 +359,6 @@ class PostgresJournal:
         """
         rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
         return select(map(parse_stored_event, rows), kind)
-
-    async def read_answers(self, stream: str, room: str) -> list[StoredEvent[ChoiceMade]]:
-        """Return the answers about their limits that a twin's person gave in the room with this ID."""
-        return select(await self.query_events("answers_in_room", stream=stream, room=room), ChoiceMade)
 
     async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""

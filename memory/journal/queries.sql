@@ -14,9 +14,6 @@ SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1
 -- name: rooms_of_project
 SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
--- name: latest_plan_room
-SELECT stream FROM room WHERE project = %(project)s AND is_plan ORDER BY opened_at DESC, stream LIMIT 1;
-
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
 SELECT stream FROM (
@@ -205,9 +202,6 @@ SELECT linked FROM found WHERE project = %(project)s;
 -- name: decisions_of_source
 SELECT linked FROM linked_decision WHERE source = %(source)s ORDER BY valid_at, number;
 
--- name: standing_plan_versions
-SELECT linked FROM linked_decision WHERE plan = %(plan)s AND ends_at = 'infinity';
-
 -- name: decisions_made
 SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(
     SELECT id FROM decision WHERE project = %(project)s AND valid_at <= %(at)s
@@ -215,7 +209,7 @@ SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(
 ))
 ORDER BY valid_at DESC, number DESC;
 
--- A page of those that stand and those that have ended since, and after it the newest `plans`.
+-- A page of those that stand and those that have ended since.
 -- name: decisions_held
 WITH page AS (
     (SELECT id, valid_at, number FROM decision
@@ -225,12 +219,8 @@ WITH page AS (
     SELECT id, valid_at, number FROM decision
     WHERE project = %(project)s AND ends_at > %(at)s AND ends_at < 'infinity' AND held @> %(at)s::timestamptz
     ORDER BY valid_at DESC, number DESC LIMIT %(limit)s::bigint OFFSET %(offset)s::bigint
-), plans AS (
-    SELECT id FROM decision
-    WHERE project = %(project)s AND plan IS NOT NULL AND valid_at <= %(at)s AND held @> %(at)s::timestamptz
-    ORDER BY valid_at DESC, number DESC LIMIT %(plans)s
 )
-SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(SELECT id FROM page UNION ALL SELECT id FROM plans))
+SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(SELECT id FROM page))
 ORDER BY valid_at DESC, number DESC;
 
 -- name: count_standing_decisions

@@ -1,13 +1,13 @@
 """Read a project's context for one question or plan: typed entries always, free text with an LLM."""
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from negotiation.context.prompts import PLAN_CONTEXT_PROMPT, QUESTION_CONTEXT_PROMPT
+from negotiation.context.prompts import QUESTION_CONTEXT_PROMPT
 from negotiation.context.supersession import find_precedents, judge_answers
 from negotiation.parsing.context_output import ContextOutput, RuleOutput, write_sources
 from negotiation.parsing.llm import check_citations
@@ -31,7 +31,6 @@ from parley.context import (
 from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
 from parley.issues import Issue
-from parley.issues.plan import Plan
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
@@ -143,16 +142,12 @@ async def _request_rules(
     model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
     """Ask the model, in one request, for the rules in the sources and how the options with these labels fare."""
-    prompt = PLAN_CONTEXT_PROMPT if proposal.plan else QUESTION_CONTEXT_PROMPT
+    prompt = QUESTION_CONTEXT_PROMPT
     messages = compose_prompt(prompt, _write_input(proposal, sources, labels))
 
     def read(output: ContextOutput) -> Sequence[RuleOutput]:
         """Return the answer's rules. Raises ValueError for a wrong citation, or an item that the plan lacks."""
         check_citations(output.context, sources, len(proposal.issues))
-        items = [split_words(item.label) for item in proposal.plan.items] if proposal.plan else []
-        for label in (label for rule in output.context for label in rule.violated):
-            if items and split_words(label) not in items:
-                raise ValueError(f"{label!r} is not the label of an option")
         return output.context
 
     return await ask_and_read(model, messages, ContextOutput, read)
@@ -251,16 +246,7 @@ def _is_worth_showing(source: ContextSource, proposal: RoomQuestion) -> bool:
 
     That holds for notes, and for a decision against the very option that a plan has as an item.
     """
-    if not isinstance(source, DecisionSource):
-        return source.origin == "entry"
-    if proposal.plan is None or source.item is not None:
-        return False
-
-    decision = source.entry.decision
-    decided = (decision.result, *decision.items)
-    chosen = {collect_name_stems(part) for text in decided for part in (text, *text.split(": "))}
-    rejected = set(map(collect_name_stems, source.entry.options)) - chosen
-    return any(collect_name_stems(item.label) in rejected for item in proposal.plan.contents)
+    return source.origin == "entry"
 
 
 def _needs_judgement(rule: ContextRule, proposal: RoomQuestion, new: set[str]) -> bool:
@@ -346,8 +332,6 @@ def _verify_rule(output: RuleOutput, source: ContextSource, proposal: RoomQuesti
 
 def list_options(proposal: RoomQuestion, issue: Issue) -> tuple[Candidate, ...]:
     """Return what the LLM judges of an issue: its candidates, a plan's items, or the subject of a yes/no issue."""
-    if proposal.plan:
-        return proposal.plan.items
     return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
 
 
@@ -403,74 +387,6 @@ def _convert_price(output: RuleOutput) -> Price:
     return Price(amount=amount, currency=output.currency.upper() if output.currency else None, per=output.per)
 
 
-def inherit_context(revision: RoomQuestion, previous: RoomQuestion) -> RoomQuestion:
-    """Start a revision from the context of the `previous` version, under a digest that makes its room read again."""
-    return revision.with_context(previous.project_context.replace(digest="inherited"))
-
-
-async def read_plan_context(
-    reader: ContextReader, proposal: RoomQuestion, sources: Sequence[ContextSource]
-) -> ProjectContext:
-    """Return the project's rules for a plan, with a judgement of its items against them.
-
-    Items that the question's present context has judged keep their judgements, unless a source is new. The result's
-    `judged` has a hash of each item and source, if an LLM has read them all.
-    """
-    (issue,) = proposal.issues
-    plan = proposal.plan or Plan()
-    earlier = proposal.project_context
-    seen = set(earlier.judged or ())
-    if not seen.issuperset(map(_hash_source, sources)):
-        seen.clear()
-
-    changed = [item for item in plan.items if _hash_item(item) not in seen]
-    context = ProjectContext(checked=list_decision_ids(sources))
-    if changed or not seen:
-        context = await reader.read(proposal.with_issues([issue.replace(plan=Plan(items=tuple(changed)))]), sources)
-
-    unchanged = {item.label for item in plan.items if item not in changed}
-    kept = []
-    for rule in earlier.rules:
-        if seen and _is_standing(rule, sources):
-            judgements = [judgement for judgement in rule.judgements if judgement.label in unchanged]
-            kept.append(rule.replace(judgements=judgements, issues=rule.issues and (issue.name,)))
-
-    judged = None
-    if reader.model and not (context.llm_failure or context.unread):
-        judged = (*map(_hash_item, plan.items), *map(_hash_source, fit_prompt(sources)))
-
-    answered = [] if judged else list(_match_questions(plan, issue.name, sources))
-    cited = [rule.to_citation() for rule in answered]
-    return context.replace(
-        unread=[citation for citation in context.unread if citation not in cited],
-        rules=_merge_rules([*kept, *context.rules, *answered]),
-        judged=judged if sources else None,
-        digest=compute_digest(proposal, sources),
-        group_size=len(proposal.participants),
-    )
-
-
-def _match_questions(plan: Plan, issue: str, sources: Sequence[ContextSource]) -> Iterator[ContextRule]:
-    """Yield a violated rule for each item of a plan that an earlier yes/no decision refused.
-
-    Without an LLM, "no" to "Should we X?", with any one word for "we", rules out an item that is exactly X.
-    """
-    labels = {tuple(split_words(f"Should {item.description}")): item.label for item in plan.contents}
-    for source in sources:
-        if isinstance(source, DecisionSource) and source.entry.decision.result == "no":
-            words = split_words(source.entry.decision.question)
-            label = labels.get((*words[:1], *words[2:]))
-            if label:
-                judgement = RuleJudgement(label=label, status="violated")
-                yield ContextRule(**dict(source.to_citation()), issues=(issue,), judgements=(judgement,))
-
-
-def _is_standing(rule: ContextRule, sources: Sequence[ContextSource]) -> bool:
-    """Return whether a rule's quote is still in its source, ignoring case and spacing."""
-    texts = " ".join(source.quote for source in sources if source.source == rule.source)
-    return fold_text("".join(rule.quote.split())) in fold_text("".join(texts.split()))
-
-
 def _merge_rules(rules: Sequence[ContextRule]) -> list[ContextRule]:
     """Join rules that differ only in their judgements and issues, keeping all judgements."""
     merged: dict[str, ContextRule] = {}
@@ -479,11 +395,3 @@ def _merge_rules(rules: Sequence[ContextRule]) -> list[ContextRule]:
         first = merged.get(key, rule.replace(judgements=()))
         merged[key] = rule.replace(judgements=first.judgements + rule.judgements, issues=first.issues or rule.issues)
     return list(merged.values())
-
-
-def _hash_item(item: Candidate) -> str:
-    return derive_id("item", item.model_dump_json()).hex[:12]
-
-
-def _hash_source(source: ContextSource) -> str:
-    return derive_id("source", source.source, source.quote).hex[:12]

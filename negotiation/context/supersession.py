@@ -142,9 +142,6 @@ def find_precedents(
     Args:
         readings: What the LLM found in each decision, or None if none has read it.
     """
-    if proposal.plan:
-        return []
-
     repeated: dict[str, Precedent] = {}
     judged: list[Precedent] = []
     unread: list[DecisionSource] = []
@@ -219,7 +216,7 @@ def _is_repeated(entry: LogEntry, proposal: RoomQuestion, *, is_read: bool) -> b
     It does if its words are the same, unless all options differ. If no LLM has read the decision (`is_read`), the same
     options suffice, provided that the topic is no other: the colour of a logo is not that of a button.
     """
-    if entry.first_version or _is_over(entry, proposal):
+    if _is_over(entry, proposal):
         return False
 
     old = set(map(collect_name_stems, entry.options))
@@ -253,8 +250,6 @@ def _list_related(sources: Sequence[DecisionSource], proposal: RoomQuestion) -> 
 def _is_offered(source: DecisionSource, proposal: RoomQuestion) -> bool:
     """Return whether what was decided earlier is among the question's options."""
     decision = source.entry.decision
-    if source.entry.first_version and (source.item is None or proposal.tasks):
-        return False  # Only a revision replaces a whole plan, and tasks carry it out.
     decided = decision.result if source.item is None else decision.items[source.item]
     names = {collect_name_stems(name) for name in (decided, *decided.split(": "))}  # an item may be "task: owner"
     return not names.isdisjoint(map(collect_name_stems, proposal.list_labels()))

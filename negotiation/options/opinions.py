@@ -272,7 +272,7 @@ def _has_passed(issue: Issue, candidate: Candidate, option: Option | None, opini
 
     The details of a fixed occasion can be settled until it ends. Its mere date, such as a deadline, never passes.
     """
-    subject = issue.find_booked(candidate)
+    subject = issue.find_subject(candidate)
     if not subject.is_dated:
         return False
 

@@ -47,7 +47,7 @@ def excuse_absences(inputs: TallyInput, accepted: Attendance) -> TallyInput:
 def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, ...]:
     """Return who stays away from each dated part of the winner. Missing its undated hour means missing all of them."""
     parts = inputs.proposal.list_parts(winner)
-    dated = [(issue, part) for issue, part in parts if issue.find_booked(part).is_dated and not issue.declines(part)]
+    dated = [(issue, part) for issue, part in parts if issue.find_subject(part).is_dated and not issue.declines(part)]
 
     from_all = _list_absent_from_whole(inputs, winner)
     for issue, candidate in parts:

@@ -132,7 +132,7 @@ def span_decisions(closings: Sequence[Closing]) -> Span | None:
     for closing in closings:
         proposal = closing.proposal
         subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
-        if proposal.plan or proposal.period or any(subject.attributes.recurrence for subject in subjects):
+        if proposal.period or any(subject.attributes.recurrence for subject in subjects):
             return ANY_TIME
         for subject in subjects:
             if subject.start:
@@ -175,7 +175,6 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
         winner=result.winner,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,
-        is_tentative=result.provisional or history.awaits_acceptance(record),
         not_attending=result.not_attending,
         missed=result.missed,
         limits_digests={person: ballot.limits_digest for person, ballot in record.ballots.items()},
@@ -261,7 +260,7 @@ def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) 
     for choice in choices:
         if choice.dates:
             ends.append(span_days(choice.dates.start, choice.dates.end, ZoneInfo(proposal.timezone)).end)
-        for subject in map(issues[choice.issue].find_booked, choice.candidates):
+        for subject in map(issues[choice.issue].find_subject, choice.candidates):
             for after in (proposal.asked_at, now):  # a series is listed for a limited time ahead
                 ends += [time.end for time in subject.list_times(ZoneInfo(proposal.timezone), after)]
     return max(ends, default=None)

@@ -24,20 +24,17 @@ _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. No
 
 
 class _OwnTask(Value):
-    """A task or an item of a plan, with its effort and its dates in words, where they are known."""
+    """A task, with its effort and its dates in words, where they are known."""
 
     name: str
     hours: float | None
     when: str
-    weekly_hours: float | None = None
 
     def describe(self) -> str:
         """Write a sentence such as "You have “the iOS app”, 50 hours, 4 Jan to 12 Feb 2027"."""
         parts = [f"You have “{self.name}”"]
         if self.hours:
             parts.append(_format_hours(self.hours))
-        if self.weekly_hours:
-            parts.append(f"{_format_hours(self.weekly_hours)} a week")
         if self.when:
             parts.append(self.when)
         return f"{', '.join(parts)}."
@@ -100,18 +97,12 @@ def describe_work(asked: RoomQuestion, winner: Option, person: str, zone: ZoneIn
 
 
 def _list_tasks(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> Iterator[_OwnTask]:
-    """Yield the tasks that the winner gives a person, or their items of an accepted plan."""
+    """Yield the tasks that the winner gives a person."""
     dates = {choice.issue: choice.dates.describe() for choice in winner.choices if choice.dates}
     for task in asked.tasks:
         if (task.name, person) in winner.parts:
             when = describe_interval(task.time, zone) if task.time else dates.get(task.name, "")
             yield _OwnTask(name=task.name, hours=task.hours, when=when)
-
-    is_accepted = not any(issue.declines(candidate) for issue, candidate in asked.list_parts(winner))
-    if asked.plan and is_accepted:
-        for item, days in asked.plan.date_work(person, ZoneInfo(asked.timezone)).items():
-            when = days.describe() if days else ""
-            yield _OwnTask(name=item.label, hours=item.hours, weekly_hours=item.weekly_hours, when=when)
 
 
 def _list_attended(asked: RoomQuestion, winner: Option, result: Result | Closing, person: str) -> Iterator[Candidate]:
@@ -119,10 +110,7 @@ def _list_attended(asked: RoomQuestion, winner: Option, result: Result | Closing
     for issue, candidate in asked.list_parts(winner):
         if issue in asked.tasks or issue.declines(candidate) or person in result.list_absent(issue.name, candidate.id):
             continue
-        if asked.plan:
-            yield from filter(None, (asked.plan.dates, asked.plan.total))
-        else:
-            yield issue.subject if isinstance(issue, YesNoIssue) else candidate
+        yield issue.subject if isinstance(issue, YesNoIssue) else candidate
 
 
 def _describe_time(candidate: Candidate, winner: Option, room_zone: ZoneInfo, zone: ZoneInfo, headline: str) -> str:

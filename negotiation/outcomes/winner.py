@@ -1,9 +1,5 @@
-"""Find the winner among the listed options: eligibility and vetoes, the voting rule, then the quorum and ties.
+"""Find the winner among the listed options: eligibility and vetoes, the voting rule, then the quorum and ties."""
 
-A plan is counted item by item. See docs/how-to/plan-with-twins.md for the rule.
-"""
-
-from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -15,11 +11,10 @@ from negotiation.rules.registry import select_winner
 from parley.context import ContextCheck
 from parley.issues import Issue
 from parley.options import NO_OPINION, Candidate, Option
-from parley.rooms.ballots import Absence, Ballot, CountedBallot, Objection, Rating
+from parley.rooms.ballots import Absence, Ballot, CountedBallot, Rating
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import list_joint_violations
 from parley.rooms.outcomes import Outcome
-from parley.rooms.plan_findings import Blocker
 from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Pool
 
@@ -100,7 +95,7 @@ class Ending:
 
 def find_winner(inputs: TallyInput) -> Ending:
     """Apply the room's voting rule to the eligible options. The order of the ballots does not matter."""
-    matrix = build_matrix(list_contenders(inputs), inputs.counted)
+    matrix = build_matrix(inputs.eligibility.ids, inputs.counted)
     if obstacle := _find_obstacle(inputs, matrix):
         return Ending(obstacle)
 
@@ -254,109 +249,3 @@ def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
         if option.id in drawn:
             tied.update((choice.issue, choice.label) for choice in option.choices if choice.issue in choice_issues)
     return len(tied) > len(choice_issues)
-
-
-def find_acceptance(ballot: CountedBallot, options: Sequence[Option]) -> Rating | None:
-    """Return a ballot's rating on accepting the plan, or None if the project's context has ruled that out."""
-    return next((ballot.find_rating(option.id) for option in options if option.label == "yes"), None)
-
-
-def keep_standing(
-    objections: Sequence[Objection], ballot: CountedBallot, options: Sequence[Option], *, has_voted: bool
-) -> list[Objection]:
-    """Return a twin's objections, less those that its person or the audit has overruled.
-
-    Args:
-        ballot: The person's final ballot on the `options`.
-        has_voted: The person has voted by hand.
-    """
-    rating = find_acceptance(ballot, options)
-    if rating is None:
-        return list(objections)
-    consents = has_voted and _is_in_favour(ballot, options)
-
-    def stands(objection: Objection) -> bool:
-        """Return whether an objection holds: a dislike until a vote for the plan, others while vetoed or in doubt."""
-        if objection.kind == "dislike":
-            return not consents
-        if objection.is_violation or rating.veto:
-            return rating.veto is not None
-        return objection.evidence_id in rating.unknown_limits
-
-    return list(filter(stands, objections))
-
-
-def list_blockers(inputs: TallyInput) -> list[Blocker]:
-    """Return the plan's items that break a limit, need somebody who is unavailable, or are disliked by most.
-
-    They are in the plan's order, once for each cause. Empty unless the room reviews a plan.
-    """
-    plan = inputs.proposal.plan
-    if plan is None:
-        return []
-
-    objections: defaultdict[str, list[Objection]] = defaultdict(list)
-    for ballot in inputs.counted:
-        for objection in _list_standing(inputs, ballot):
-            objections[objection.candidate].append(objection)
-    opponents = _collect_opponents(inputs)
-
-    blockers: list[Blocker] = []
-    for item in plan.items:
-        if any(objection.is_violation for objection in objections[item.id]):
-            blockers.append(Blocker(item=item.id, cause="limit"))
-        if any(objection.kind == "unavailable" for objection in objections[item.id]):
-            blockers.append(Blocker(item=item.id, cause="unavailable"))
-        if 2 * len(opponents[item.id]) > len(inputs.opinions.voters):
-            blockers.append(Blocker(item=item.id, cause="opposed"))
-    return blockers
-
-
-def list_contenders(inputs: TallyInput) -> list[str]:
-    """Return the IDs of the eligible options among which the voting rule chooses.
-
-    For a plan, "yes" is left out if an item is blocked or most oppose it. Whoever rejects the plan by hand sides with
-    each item's opponents, or their vote would dilute that majority. Otherwise "no" is left out, if "yes" is possible
-    and fewer than half of those who answered reject it by hand.
-    """
-    if inputs.proposal.plan is None:
-        return inputs.eligibility.ids
-
-    answers = {option.label: option.id for option in inputs.eligibility.options}
-    rejecters = _collect_rejecters(inputs)
-    half = len(inputs.opinions.voters) / 2
-    if list_blockers(inputs) or any(len(people | rejecters) > half for people in _collect_opponents(inputs).values()):
-        answers.pop("yes", None)
-    elif answers.get("yes") in inputs.viable and len(rejecters) < half:
-        answers.pop("no", None)
-    return list(answers.values())
-
-
-def _is_in_favour(ballot: CountedBallot, options: Sequence[Option]) -> bool:
-    """Return whether a ballot scores accepting the plan above neutral, and nothing higher."""
-    rating = find_acceptance(ballot, options)
-    return rating is not None and NO_OPINION < rating.score == max(other.score for other in ballot.ratings)
-
-
-def _list_standing(inputs: TallyInput, ballot: CountedBallot) -> list[Objection]:
-    """Return the objections to a plan that still stand for a ballot's person."""
-    cast = inputs.ballots.get(ballot.person)
-    if cast is None:
-        return []
-    return keep_standing(cast.objections, ballot, inputs.options, has_voted=cast.scored_by == "person")
-
-
-def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
-    """Return the voters who dislike each item, by its ID."""
-    opponents: defaultdict[str, set[str]] = defaultdict(set)
-    for ballot in inputs.counted:
-        for objection in _list_standing(inputs, ballot):
-            if objection.kind == "dislike" and ballot.person in inputs.opinions.voters:
-                opponents[objection.candidate].add(ballot.person)
-    return opponents
-
-
-def _collect_rejecters(inputs: TallyInput) -> set[str]:
-    """Return who has voted by hand, and not for the plan. Confirming that it is possible is no vote."""
-    by_hand = {person for person in inputs.opinions.voters if inputs.ballots[person].scored_by == "person"}
-    return by_hand & {ballot.person for ballot in inputs.counted if not _is_in_favour(ballot, inputs.options)}

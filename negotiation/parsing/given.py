@@ -45,12 +45,6 @@ def is_yes_no(labels: Iterable[str]) -> bool:
     return {"yes", "no"} <= {label.casefold() for label in labels} <= MOTION_ANSWERS.keys()
 
 
-def may_be_proposal(request: ParseRequest) -> bool:
-    """Return whether a question could submit a plan: it is for a group, and offers at most to accept or reject."""
-    labels = [{option.label.casefold() for option in issue.options} for issue in request.issues]
-    return bool(request.participants) and labels in ([], [{"yes", "no"}], [{"accept", "reject"}])
-
-
 def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Issue:
     """Build the issue that the planner asked for, with what they left out taken from `parsed`.
 

@@ -74,10 +74,6 @@ class Budget(Value):
     quote: str
 
 
-Intent = Literal["decision", "proposal", "revision", "feedback"]
-"""A question asks for a decision, submits a whole proposal, revises the last one, or asks what is wrong with it."""
-
-
 class ParsedQuestion(Value):
     """What a question asks for.
 
@@ -99,7 +95,6 @@ class ParsedQuestion(Value):
     issues: tuple[Issue, ...]
     timezone: str
     parsed_by: Literal["rules", "model"]
-    intent: Intent = "decision"
     title: str = ""
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)

@@ -3,12 +3,11 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, time, timedelta
-from textwrap import shorten
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from negotiation.parsing.given import MAX_DURATION
-from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest
+from negotiation.parsing.interface import ParseRequest
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.identity import derive_id
@@ -117,17 +116,6 @@ def make_task(task: Candidate, hours: float | None, people: Iterable[str], reque
 def make_yes_no(plan: Candidate) -> YesNoIssue:
     """Build the question of whether to carry out a plan."""
     return YesNoIssue(name=plan.label[:190], subject=_make_subject(plan))
-
-
-def make_proposal_question(
-    intent: Intent, request: ParseRequest, parsed_by: Literal["rules", "model"], title: str = ""
-) -> ParsedQuestion:
-    """Return a placeholder for a question about a plan: one yes/no issue, marked with the `intent`.
-
-    `negotiation.plans` then reads the plan's items.
-    """
-    issue = make_yes_no(Candidate(id="plan", label=shorten(request.question, 190, placeholder="…")))
-    return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by=parsed_by, intent=intent, title=title)
 
 
 def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issue:

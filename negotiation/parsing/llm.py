@@ -17,17 +17,15 @@ from negotiation.parsing.given import (
     get_given_kind,
     is_yes_no,
     link_tasks,
-    may_be_proposal,
     merge_issue,
 )
-from negotiation.parsing.interface import Budget, Intent, ParsedQuestion, ParseRequest
+from negotiation.parsing.interface import Budget, ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import (
     TimeWindow,
     When,
     make_candidate,
     make_choice,
     make_open_time,
-    make_proposal_question,
     make_subset,
     make_task,
     make_yes_no,
@@ -225,11 +223,6 @@ IssueOutput = ChoiceOutput | OpenTimeOutput | TaskOutput | YesNoOutput
 class QuestionOutput(Value):
     """The parsed question."""
 
-    intent: Intent = Field(
-        default="decision",
-        description="proposal: it submits one plan of several parts for acceptance. revision: it changes an earlier "
-        "proposal. feedback: it asks what to change in an earlier proposal. For these three, add no issues",
-    )
     issues: list[Annotated[IssueOutput, Field(discriminator="type")]]
     title: str | None = Field(
         default=None,
@@ -374,9 +367,6 @@ class _Converter:
 
         given = self._request.issues
         budget = output.budget
-        if output.intent != "decision" and may_be_proposal(self._request):
-            return make_proposal_question(output.intent, self._request, "model", output.title or "")
-
         if not output.issues or (given and len(output.issues) != len(given)):
             raise ValueError(f"return {len(given) or 'one or more'} issues")
         if given:

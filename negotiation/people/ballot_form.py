@@ -53,7 +53,7 @@ class BallotSection(Value):
     """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
-    kind: IssueKind | Literal["plan"]
+    kind: IssueKind
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
 

@@ -184,7 +184,7 @@ class BallotSection(Model):
     """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no"]
     rows: list[BallotRow]
     accepts_ideas: bool
 
@@ -244,11 +244,18 @@ class BriefPoint(Model):
     """With an LLM: the ID of a decision that answers it."""
 
 
+class BriefQuote(Model):
+    """What a twin may tell the group for its person."""
+
+    person: str
+    text: str
+
+
 class BriefSide(Model):
     """A position, and the words of those who hold it."""
 
     view: str
-    quotes: list[PublicQuote]
+    quotes: list[BriefQuote]
 
 
 class CalendarFeed(Model):
@@ -550,8 +557,6 @@ class DisclosedWords(Model):
 
     said: list[str] = Field(default_factory=list)
     """Its posted positions and replies, or its answers and their wordings."""
-    quotable: list[str] = Field(default_factory=list)
-    """The wordings that a plan's review may quote."""
     confided: list[str] = Field(default_factory=list)
     """Its notes, which only the mediator got."""
     has_hidden: bool = False
@@ -1012,53 +1017,6 @@ class IssueRequest(Model):
     """For a subset: each person may skip an item, so contested items become optional."""
 
 
-class ItemFinding(Model):
-    """The result for one item. If it does not block, its `objections` are a minority's, or still to be confirmed."""
-
-    item: str
-    """The item's ID."""
-    label: str
-    blocks: bool
-    """It prevents acceptance. The same for every reader."""
-    causes: list[Literal["opposed", "limit", "unavailable", "decision", "context"]]
-    summary: str
-    """Why it blocks, or what is to be checked."""
-    objections: list[PublicObjection]
-    citations: list[parley.context.ContextCheck]
-    """The context that it breaks, or may break."""
-    change: str
-    """What to write instead."""
-
-
-class ItemOrigin(Model):
-    """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
-
-    item: str
-    sentences: list[int] = Field(default_factory=list)
-    digest: str = ""
-
-
-class ItemRequest(Model):
-    """One item of a plan."""
-
-    id: str | None = None
-    """Defaults to the label in lower case."""
-    label: str
-    start: datetime | None = None
-    end: datetime | None = None
-    facts: list[str] = Field(default_factory=list)
-    fallback: bool = False
-    """A second choice, all else being equal."""
-    attributes: parley.attributes.OptionAttributes | None = None
-    """Takes precedence over the label and the facts."""
-    owner: str | None = None
-    """The ID or name of who does the work."""
-    hours: float | None = None
-    """How long the work takes in all."""
-    weekly_hours: float | None = None
-    """Instead of `hours`: a rate."""
-
-
 class JobsOut(Model):
     """How many jobs are ready (`waiting`), scheduled for a retry (`later`) and running, and those that failed."""
 
@@ -1363,15 +1321,6 @@ class Offer(Model):
     subject: str | None = None
 
 
-class Omission(Model):
-    """What members want or a decision requires, and the plan lacks. It does not block."""
-
-    text: str
-    """What to add."""
-    quotes: list[PublicQuote]
-    citations: list[parley.context.ContextCitation]
-
-
 class OpenProposal(Model):
     """The question of an open room."""
 
@@ -1531,60 +1480,6 @@ class PersonalFact(Model):
     type: Literal["fact"] = "fact"
     text: str
     attribute: str | None = None
-
-
-class Plan(Model):
-    """A whole proposal, which twins judge item by item.
-
-    Attributes:     text: What the planner wrote.     items: What people would do, eat or use, then the plan's
-    dates and total price.     unread: The parts of the text that no twin can check.     period: When its work
-    is done. Unlike during its dates, nobody has to be free throughout.     origins: They tell which items a
-    revision leaves unchanged.     revises: The room of the previous version.     first_version: The room of the
-    first, if this is a later one.
-    """
-
-    text: str = ""
-    items: list[parley.options.Candidate] = Field(default_factory=list)
-    unread: list[str] = Field(default_factory=list)
-    revises: str | None = None
-    first_version: str | None = None
-    version: int = 1
-    period: parley.schedule.Period | None = None
-    origins: list[ItemOrigin] = Field(default_factory=list)
-
-
-class PlanIssue(Model):
-    """Whether to accept a plan, which its `subject` sums up. It is the only issue of its room."""
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    subject: parley.options.Candidate
-    kind: Literal["plan"] = "plan"
-    plan: Plan
-
-
-class PlanReview(Model):
-    """A plan, and its review."""
-
-    text: str = ""
-    items: list[parley.options.Candidate] = Field(default_factory=list)
-    unread: list[str] = Field(default_factory=list)
-    revises: str | None = None
-    first_version: str | None = None
-    version: int = 1
-    period: parley.schedule.Period | None = None
-    origins: list[ItemOrigin] = Field(default_factory=list)
-    room_id: str
-    title: str
-    status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
-    findings: list[ItemFinding] = Field(default_factory=list)
-    """One for each item, once they are counted."""
-    omissions: list[Omission] = Field(default_factory=list)
-    explanation: str = ""
-    """The headline and the open points of the room's record."""
-    report: list[str] = Field(default_factory=list)
-    """The findings and omissions as lines of text."""
 
 
 class Planner(Model):
@@ -1995,18 +1890,10 @@ class PublicMessage(Model):
     is_hidden: bool
 
 
-class PublicObjection(Model):
-    """One of the reader's own objections, or a dislike that a twin may tell the group in these `words`."""
-
-    person: str
-    kind: Literal["violated", "hours", "unknown", "unavailable", "dislike"]
-    words: str
-
-
 class PublicPendingCheck(Model):
     """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
 
-    kind: Literal["limit", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+    kind: Literal["limit", "import", "absent", "unrated", "unused", "context", "unread"]
     person: str | None
 
 
@@ -2017,7 +1904,7 @@ class PublicProposal(Model):
     room: str
     project: str
     question: str
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
     participants: list[str]
     optional: list[str]
     asked_at: datetime
@@ -2028,13 +1915,6 @@ class PublicProposal(Model):
     hours: dict[str, float]
     rules: parley.attributes.RoomRules
     admits_guests: bool
-
-
-class PublicQuote(Model):
-    """What a twin may tell the group for its person."""
-
-    person: str
-    text: str
 
 
 class PublicRating(Model):
@@ -2333,13 +2213,11 @@ class RoomState(Model):
     """The winning option's label, or null if there is none."""
     record: DecisionRecord
     result: PublicResult | None
-    review: PlanReview | None
-    """The findings by item, if the room is about a plan."""
     conversation: list[PublicMessage]
     """Positions, replies and comments, oldest first."""
     grid: VoteGrid | None
     """The votes cast by hand, unless they are secret."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
     options: list[parley.options.Option]
     totals: list[OptionTotal]
     """Coarse totals over all ballots."""
@@ -2700,7 +2578,7 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
     """With the options as they were listed, whatever the `goal`."""
     assumption: str = ""
     """What winning means, if in doubt. Set `goal` to reverse it."""
@@ -2902,7 +2780,7 @@ class WebhookOut(Model):
 
 
 class YesNoIssue(Model):
-    """Whether to do one thing, which is its `subject`."""
+    """Whether to do one thing, its `subject`. Every candidate but "no" commits everybody to it."""
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)

@@ -377,30 +377,6 @@ class Operations:
         its releases, and a new one has none.
         """
 
-    @operation("POST", "/plans", headers=["idempotency_key"])
-    def submit_plan(
-        self,
-        *,
-        project: str,
-        title: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        text: str = NOT_GIVEN,
-        items: Sequence[models.ItemRequest] = NOT_GIVEN,
-        start: datetime | None = NOT_GIVEN,
-        end: datetime | None = NOT_GIVEN,
-        period: parley.schedule.Period | None = NOT_GIVEN,
-        price: parley.attributes.Price | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        revises: str | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-    ) -> models.PlanReview:
-        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
-
-        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
-        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
-        """
-
     @operation("GET", "/projects/{id}")
     def get_project(self, id: str) -> models.ProjectDetails:
         """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
@@ -714,7 +690,7 @@ class Operations:
     def get_room(
         self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
     ) -> models.RoomState:
-        """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
+        """Get a room's status, options, conversation, result and record."""
 
     @operation("PATCH", "/rooms/{id}")
     def change_room(
@@ -778,7 +754,7 @@ class Operations:
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
         """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
-        This is also how a plan is accepted. Closing a closed room again has no effect.
+        Closing a closed room again has no effect.
         """
 
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])

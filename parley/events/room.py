@@ -10,7 +10,6 @@ from parley.options import Candidate
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
 from parley.rooms.debate import DraftRecord, Message, Opening
-from parley.rooms.plan_findings import PlanAdvice
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary
@@ -167,13 +166,6 @@ class RoomSummarised(Event):
     summary: Summary
 
 
-class PlanAdvised(Event):
-    """An LLM's changes and additions to a plan. Without `advice`, the review has quotes and templates."""
-
-    kind: Literal["plan_advice"] = "plan_advice"
-    advice: PlanAdvice | None = None
-
-
 class ActionRecorded(Event):
     """What was done about the decision. `person` recorded it; None stands for a program."""
 
@@ -233,7 +225,6 @@ RoomEvent = (
     | RoundFailed
     | ResultReached
     | RoomSummarised
-    | PlanAdvised
     | ActionRecorded
     | SupersessionConfirmed
     | Submitted

@@ -6,15 +6,14 @@ from pydantic import Field
 
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.choice import ChoiceIssue, SubsetIssue
-from parley.issues.plan import PlanIssue
 from parley.issues.time import TimeIssue
 from parley.issues.yes_no import YesNoIssue
 
 Issue = Annotated[
-    ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue,
+    ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue,
     Field(discriminator="kind"),
 ]
 """One part of a room's question, such as the day or the place."""
 
 IssueKind = Literal["choice", "subset", "day", "assignment", "yes_no"]
-"""The kinds that a planner can ask for. A plan is submitted whole instead."""
+"""The kinds that a planner can ask for."""

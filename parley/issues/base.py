@@ -126,16 +126,12 @@ class BaseIssue(Value):
     # What is judged
 
     def list_subjects(self) -> tuple[Candidate, ...]:
-        """Return what a twin judges: by default the candidates, but in other kinds a task or a plan's items."""
+        """Return what a twin judges: by default the candidates, but in other kinds a task or a motion."""
         return self.candidates
 
     def find_subject(self, candidate: Candidate) -> Candidate:
         """Return what a twin judges to rate a candidate: itself, or for "Ana" or "yes" the task or motion."""
         return candidate
-
-    def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:
-        """Return what is checked against limits to veto a candidate: what `find_subject` gives, or a plan's items."""
-        return (self.find_subject(candidate),)
 
     def find_outcome(self, candidate: Candidate) -> Candidate:
         """Return what the group settles on if the candidate wins, which the project's context must allow."""
@@ -154,11 +150,6 @@ class BaseIssue(Value):
     def may_be_skipped(self) -> bool:
         """Whether a chosen candidate can go ahead without somebody who takes part in the rest."""
         return False
-
-    @property
-    def time_factor(self) -> int:
-        """How many times the usual time a twin gets to judge it, apart from waiting for an LLM."""
-        return 1
 
     # Scores
 
@@ -186,15 +177,6 @@ class BaseIssue(Value):
     def is_time(self, candidate: Candidate) -> bool:
         """Return whether the candidate is one of the times on offer, so that "no" to it means "I cannot come"."""
         return (candidate.is_dated or candidate.is_only_a_time(self.subject_kind)) and self.offers_times
-
-    @property
-    def may_share_time(self) -> bool:
-        """Whether it can be about an occasion that is already booked, instead of competing with it."""
-        return not self.decides_time
-
-    def find_booked(self, candidate: Candidate) -> Candidate:
-        """Return what has the time to book if the candidate wins: by default, what `find_subject` gives."""
-        return self.find_subject(candidate)
 
     # Changing the candidates
 

@@ -20,9 +20,10 @@ _STANDARD_ANSWERS: dict[str, NonChoice | None] = {
 MOTION_ANSWERS: dict[str, NonChoice | None] = {"yes": None, "no": None, "maybe": "abstention", **_STANDARD_ANSWERS}
 
 
-class Motion(SubjectIssue):
-    """A subject to accept or decline. Every candidate but "no" commits everybody to it."""
+class YesNoIssue(SubjectIssue):
+    """Whether to do one thing, its `subject`. Every candidate but "no" commits everybody to it."""
 
+    kind: Literal["yes_no"] = "yes_no"
     candidates: tuple[Candidate, ...] = (Candidate(id="yes", label="yes"), Candidate(id="no", label="no"))
 
     @override
@@ -57,12 +58,6 @@ class Motion(SubjectIssue):
     def decides_time(self) -> bool:
         """Always true: a motion settles whether something happens at all."""
         return True
-
-
-class YesNoIssue(Motion):
-    """Whether to do one thing, which is its `subject`."""
-
-    kind: Literal["yes_no"] = "yes_no"
 
     @property
     @override

@@ -15,9 +15,6 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.records import Evidence, Value
 
-PLAN_EVIDENCE_SCALE = 3
-"""A plan is about many things, so its one prompt holds this many times the usual passages."""
-
 
 class MatchOption(Value):
     """One thing to judge. For an assignment, `candidate` is the task, judged as if it fell to the person.
@@ -83,7 +80,6 @@ class MatchRequest(Value):
         check: Set if the options are those of a mediator's text.
         timezone: The time zone of the options.
         group_size: How many people share a group price.
-        plan_title: Set instead of `question` if the options are the items of one plan.
         conversation: Relevant messages of others to the project, oldest first.
         project_notes: The project's rules, facts, title and notes, the most important first.
     """
@@ -100,7 +96,6 @@ class MatchRequest(Value):
     asked_at: AwareDatetime
     timezone: str = "UTC"
     group_size: int = 1
-    plan_title: str = ""
     conversation: tuple[Evidence, ...] = ()
     project_notes: tuple[str, ...] = ()
 
@@ -155,7 +150,7 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
 def list_open_limits(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
     """List the hard limits that have no check yet.
 
-    Capacity is checked later, over all tasks of an assignment or all items that the person owns in a plan.
+    Capacity is checked later, over all tasks of an assignment.
     """
     checked = {check.evidence_id for check in assessment.checks}
     owner = option.candidate.owner

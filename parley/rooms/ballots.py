@@ -21,7 +21,6 @@ from parley.profile.hours import WorkingHours
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.records import Value
-from parley.rooms.debate import Source
 from parley.rooms.outcomes import PendingReason
 
 VIOLATION_CONFIDENCE = 0.95
@@ -221,23 +220,6 @@ class IssueRatings(Value):
     ratings: tuple[Rating, ...]  # Rating.option is the candidate's id
 
 
-ObjectionKind = Literal["violated", "hours", "unknown", "unavailable", "dislike"]
-"""The item breaks a hard limit or its owner's hours, may break one, is known to be closed, or is disliked."""
-
-
-class Objection(Value):
-    """What speaks against the plan item `candidate`."""
-
-    candidate: str
-    evidence_id: str
-    kind: ObjectionKind
-
-    @property
-    def is_violation(self) -> bool:
-        """Whether the twin vetoes the item for it."""
-        return self.kind in ("violated", "hours")
-
-
 class Clash(Value):
     """Candidates that are, or may be, impossible only together, such as a day with an hour.
 
@@ -270,7 +252,6 @@ class Ballot(Value):
         importing: The twin is still reading its person's text.
         is_import_long: All of that text is a long history.
         has_unread: The person has unread text to check, which may state a limit that matters in this room.
-        quotes: For a plan, the `group` entries that bear on it, if the twin speaks for its person.
         llm_failure: Why the twin has only checked typed limits.
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
@@ -290,8 +271,6 @@ class Ballot(Value):
     working_hours: WorkingHours | None = None
     coarse_hours: WorkingHours | None = None
     needs_period: bool = False
-    objections: tuple[Objection, ...] = ()
-    quotes: tuple[Source, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
     is_import_long: bool = False

@@ -160,8 +160,8 @@ class RoomConfig(RoomTerms):
 
     @property
     def has_debate(self) -> bool:
-        """Whether it has passes. A poll and the review of a plan have only ballots."""
-        return self.mode == "deliberate" and not self.is_secret and self.proposal.plan is None
+        """Whether it has passes. A poll has only ballots."""
+        return self.mode == "deliberate" and not self.is_secret
 
     @property
     def veto_holders(self) -> tuple[str, ...]:

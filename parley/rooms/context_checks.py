@@ -21,7 +21,6 @@ from parley.context import (
 )
 from parley.issues import Issue
 from parley.issues.base import ListIssue
-from parley.issues.plan import Plan, PlanIssue
 from parley.options import MAX_FIXED_PERIOD, Candidate, Choice, convert_price
 from parley.rooms.question import RoomQuestion
 from parley.text.prices import parse_prices
@@ -85,8 +84,6 @@ def _check_candidate(proposal: RoomQuestion, issue: Issue, candidate: Candidate)
 def check_choices(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[ContextCheck]:
     """Check a whole option against the rules, and add the relevant context that could not be applied."""
     parts = _list_parts(proposal, choices)
-    if proposal.plan and _list_subjects(proposal, parts):
-        return [*_check_rules(proposal, parts), *_doubt_items(proposal, proposal.plan)]
     unplaced = (ContextCheck.cite(rule, "not_applied") for rule in proposal.project_context.rules if not rule.issues)
     return [*_check_rules(proposal, parts), *unplaced, *_check_unread(proposal, _list_subjects(proposal, parts))]
 
@@ -165,9 +162,6 @@ def _check_rules(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[Context
     checks: list[ContextCheck] = []
     for rule in proposal.project_context.rules:
         bound = [(issue, subject) for issue, subject in subjects if issue.name in rule.issues]
-        if proposal.plan and bound:
-            checks += _check_plan(proposal, proposal.plan, rule, bound[0])
-            continue
         if isinstance(rule.value, ProjectBudget):
             checks += _check_budget(proposal, rule, rule.value.limit, bound)
             continue
@@ -178,46 +172,6 @@ def _check_rules(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[Context
                 label = " · ".join(dict.fromkeys((subject.label, when.label)))
                 checks.append(ContextCheck.cite(rule, status, label))
     return checks
-
-
-def _check_plan(proposal: RoomQuestion, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
-    """Check a plan against one of the project's rules: its total against a budget, or else item by item.
-
-    Items that the rule does not concern get no check. `whole` is the plan's issue with its summary.
-    """
-    issue, subject = whole
-    if isinstance(rule.value, ProjectBudget):
-        return list(_check_budget(proposal, rule, rule.value.limit, [(issue, plan.total or subject)]))
-
-    statuses: dict[str, ContextStatus | None] = {judgement.label: judgement.status for judgement in rule.judgements}
-    if isinstance(rule.value, ProjectExclusion):
-        for item in plan.items:
-            statuses[item.label] = _check_rule(proposal, rule, item, item if item.start else subject)
-    return [ContextCheck.cite(rule, status, label) for label, status in statuses.items() if status]
-
-
-def _doubt_items(proposal: RoomQuestion, plan: Plan) -> Iterator[ContextCheck]:
-    """Yield "unknown" checks for the items of a plan that share words with context that no LLM has read.
-
-    A decision that matches no item is cited against the whole plan. Notes are searched by `_check_unread`.
-    """
-    context = proposal.project_context
-    (issue,) = proposal.issues
-    decisions = [citation for citation in context.unread if citation.origin == "result"]
-    if context.judged is None:
-        decisions += [rule for rule in context.rules if not rule.issues]
-
-    for decision in decisions:
-        words = collect_stems(decision.quote)
-        shared = [(len(words & collect_stems(item.description)), item.label) for item in plan.contents]
-        most = max((count for count, _ in shared), default=0)
-        labels = [label for count, label in shared if count == most > 0]
-        if decision.origin == "result" and not labels:
-            labels = [issue.name]
-        yield from (ContextCheck.cite(decision, "unknown", label) for label in labels)
-
-    notes = _check_unread(proposal, [(issue, item) for item in plan.items])
-    yield from (check for check in notes if check.origin != "result")
 
 
 def _check_rule(
@@ -362,13 +316,12 @@ def _add_facts(proposal: RoomQuestion, issue: Issue, candidate: Candidate) -> Ca
     if candidate.given_up:
         return candidate
 
-    is_plan = isinstance(issue, PlanIssue) and candidate == issue.subject  # its total is not the price of one item
     for rule in proposal.project_context.rules:
         if not isinstance(rule.value, ProjectFact) or issue.name not in rule.issues or rule.quote in candidate.facts:
             continue
         is_named = collect_name_stems(rule.value.option) <= collect_name_stems(candidate.label)
         if is_named or _find_judgement(rule, candidate) == "met":
-            attributes = _merge_attributes(candidate.attributes, rule.value.attributes, keep_prices=is_plan)
+            attributes = _merge_attributes(candidate.attributes, rule.value.attributes, keep_prices=False)
             candidate = candidate.replace(facts=(*candidate.facts, rule.quote), attributes=attributes)
     return candidate
 

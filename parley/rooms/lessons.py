@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from parley.options import Goal, Option
-from parley.rooms.ballots import Objection, Rating
+from parley.rooms.ballots import Rating
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer, Vote
 
@@ -20,7 +20,6 @@ class VoteLesson:
         adopted: The IDs of the candidates with which the room has closed. Nobody can withdraw those.
         why: The person's reason. None keeps the one that they gave with their vote.
         replaced: Their earlier vote, which this one ends.
-        objections: Those that their twin has raised against the items of a plan.
         is_agreement: They only agreed to what led, and rated nothing.
     """
 
@@ -31,7 +30,6 @@ class VoteLesson:
     adopted: Collection[str]
     why: str | None = ""
     replaced: Vote | None = None
-    objections: Sequence[Objection] = ()
     is_agreement: bool = False
 
 

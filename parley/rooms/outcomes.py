@@ -49,7 +49,7 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} answered"
 
 
-PendingReason = Literal["limit", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+PendingReason = Literal["limit", "import", "absent", "unrated", "unused", "context", "unread"]
 
 
 class PendingCheck(Value):
@@ -58,7 +58,7 @@ class PendingCheck(Value):
     `limit`: the winner may violate a hard limit of `person`. `import`: as `unread`, in results up to 0.3.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Result.context`.
-    `unchecked`: their twin could not judge all of a plan. `unread`: they have yet to confirm their limits.
+    `unread`: they have yet to confirm their limits.
     `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
     """
 

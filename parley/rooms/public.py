@@ -4,24 +4,19 @@ from collections.abc import Iterable
 from datetime import date, datetime
 from typing import Literal, Self
 
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict
 
 from parley.attributes import RoomRules
-from parley.context import ContextCheck, ContextCitation, ProjectContext
+from parley.context import ContextCheck, ProjectContext
 from parley.errors import ErrorCode, LlmFailure
 from parley.issues import Issue
-from parley.issues.plan import Plan
 from parley.options import Option
 from parley.profile.estimates import Basis
 from parley.records import Value
-from parley.rooms.ballots import ObjectionKind
 from parley.rooms.config import CloseReason, Mode, ReadBy, RoomStatus
 from parley.rooms.debate import Message, MessageKind, Section, SpeakingMode
 from parley.rooms.outcomes import IneligibleReason, Outcome, PendingReason, Question, Turnout
 from parley.rooms.results import Rule
-
-PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
-BlockCause = Literal["opposed", "limit", "unavailable", "decision", "context"]
 
 SectionName = Literal[Section, "positions", "open_points", "notes"]
 
@@ -100,54 +95,6 @@ def publish_message(message: Message, name: str, reader: str | None) -> PublicMe
         replies_to=message.replies_to,
         is_yours=message.person == reader,
     )
-
-
-class PublicObjection(Public):
-    """One of the reader's own objections, or a dislike that a twin may tell the group in these `words`."""
-
-    person: str
-    kind: ObjectionKind
-    words: str = ""
-
-
-class PublicQuote(Public):
-    """What a twin may tell the group for its person."""
-
-    person: str
-    text: str
-
-
-class ItemFinding(Public):
-    """The result for one item. If it does not block, its `objections` are a minority's, or still to be confirmed."""
-
-    item: str = Field(description="The item's ID.")
-    label: str
-    blocks: bool = Field(description="It prevents acceptance. The same for every reader.")
-    causes: tuple[BlockCause, ...] = ()
-    summary: str = Field(default="", description="Why it blocks, or what is to be checked.")
-    objections: tuple[PublicObjection, ...] = ()
-    citations: tuple[ContextCheck, ...] = Field(default=(), description="The context that it breaks, or may break.")
-    change: str = Field(default="", description="What to write instead.")
-
-
-class Omission(Public):
-    """What members want or a decision requires, and the plan lacks. It does not block."""
-
-    text: str = Field(description="What to add.")
-    quotes: tuple[PublicQuote, ...] = ()
-    citations: tuple[ContextCitation, ...] = ()
-
-
-class PlanReview(Plan):
-    """A plan, and its review."""
-
-    room_id: str
-    title: str
-    status: PlanStatus = "in_review"
-    findings: tuple[ItemFinding, ...] = Field(default=(), description="One for each item, once they are counted.")
-    omissions: tuple[Omission, ...] = ()
-    explanation: str = Field(default="", description="The headline and the open points of the room's record.")
-    report: tuple[str, ...] = Field(default=(), description="The findings and omissions as lines of text.")
 
 
 class RecordSection(Public):

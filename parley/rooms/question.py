@@ -12,7 +12,6 @@ from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.issues import Issue
 from parley.issues.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
 from parley.issues.base import ListIssue
-from parley.issues.plan import Plan, PlanIssue
 from parley.options import Candidate, Choice, Option
 from parley.records import Value
 from parley.rooms.debate import Message
@@ -155,16 +154,6 @@ class RoomQuestion(Value):
         return tuple(issue for issue in self.issues if isinstance(issue, ListIssue))
 
     @property
-    def plan(self) -> Plan | None:
-        """The plan that the room reviews, if it is such a room."""
-        return next((issue.plan for issue in self.issues if isinstance(issue, PlanIssue)), None)
-
-    @property
-    def first_version(self) -> str | None:
-        """The room of its plan's first version, or None if it has no plan."""
-        return (self.plan.first_version or self.room) if self.plan else None
-
-    @property
     def open_issues(self) -> tuple[Issue, ...]:
         """The issues to which twins may add candidates."""
         return tuple(issue for issue in self.issues if issue.is_open(self.rules))
@@ -176,9 +165,7 @@ class RoomQuestion(Value):
         return notes.pop() if len(notes) == 1 else ""
 
     def list_replaced(self, overturned: Iterable[Precedent]) -> tuple[str, ...]:
-        """Return the rooms whose whole result it replaces: a plan's first version, or those of these precedents."""
-        if self.plan and self.plan.first_version:
-            return (self.plan.first_version,)
+        """Return the rooms whose whole result it replaces: those of these precedents."""
         return tuple(precedent.room for precedent in overturned if precedent.room and precedent.item is None)
 
     def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:

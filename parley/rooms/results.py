@@ -18,7 +18,6 @@ from parley.rooms.outcomes import (
     Question,
     Turnout,
 )
-from parley.rooms.plan_findings import Blocker
 
 Rule = str
 """The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
@@ -75,7 +74,6 @@ class Result(Value):
         pending: Why the result is provisional or incomplete.
         blind_questions: In a secret poll, those to ask while it is open. They do not depend on other people's votes.
         members: The result for each item of a `subset` issue.
-        blockers: The items of a plan that people's objections block.
         ineligible: What could not win, apart from vetoes and abstentions.
         best_attended: If no time suits everybody, what the organiser may accept, best first.
         accepted: Set if the winner is such an option.
@@ -98,7 +96,6 @@ class Result(Value):
     questions: tuple[Question, ...] = ()
     blind_questions: tuple[Question, ...] | None = None
     members: tuple[Member, ...] = ()
-    blockers: tuple[Blocker, ...] = ()
     ineligible: tuple[Ineligible, ...] = ()
     best_attended: tuple[Attendance, ...] = ()
     accepted: Attendance | None = None

@@ -22,7 +22,6 @@ class Closing(Value):
 
     Attributes:
         proposal: The question with the winner's candidates, and without the project's notes.
-        is_tentative: It is provisional, or a plan that nobody has accepted in person.
         limits_digests: By person, that of the ballot that was counted.
         departures: Those from then until the next closing.
     """
@@ -32,7 +31,6 @@ class Closing(Value):
     winner: Option | None
     provisional: bool
     is_best_guess: bool
-    is_tentative: bool
     not_attending: tuple[str, ...]
     missed: tuple[MissedTime, ...]
     limits_digests: dict[str, str | None]

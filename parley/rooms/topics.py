@@ -7,8 +7,7 @@ from itertools import chain
 
 from parley.attributes import TOPICS, Topic
 from parley.issues import Issue
-from parley.issues.plan import PlanIssue
-from parley.issues.yes_no import Motion
+from parley.issues.yes_no import YesNoIssue
 from parley.options import Candidate
 from parley.rooms.question import RoomQuestion
 from parley.text.labels import (
@@ -61,7 +60,7 @@ def may_have_topic(proposal: RoomQuestion) -> bool:
     """
     if find_topics(proposal):
         return True
-    if all(isinstance(issue, Motion) for issue in proposal.issues) and proposal.question[1:].islower():
+    if all(isinstance(issue, YesNoIssue) for issue in proposal.issues) and proposal.question[1:].islower():
         return False
     return not proposal.has_fixed_topics and bool(_list_unexplained_names(proposal))
 
@@ -73,7 +72,7 @@ def _list_unexplained_names(proposal: RoomQuestion) -> list[str]:
 
     labels: list[str] = []
     for issue in proposal.issues:
-        if not (isinstance(issue, PlanIssue) or _asks_for_other_thing(issue.name)):
+        if not _asks_for_other_thing(issue.name):
             labels += [option.label for option in _list_options(issue) if option.attributes.categories != ("other",)]
     return [label for label in labels if not read_label(label).is_prose]
 
@@ -157,7 +156,7 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
     if issue.subject_kind == "task":
         return set()
 
-    topics: set[Topic] = set() if isinstance(issue, PlanIssue) else set(_read_question(issue.name))
+    topics: set[Topic] = set(_read_question(issue.name))
     for option in _list_options(issue):
         attributes = option.attributes
         topics |= _select_topics(attributes.categories) | _read_name(option.description)
@@ -167,11 +166,11 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
             topics.add("place")
 
     # "Chicken Run" may be a film, but "Chicken Kiev" beside "Lobster Thermidor" is a dish.
-    if not isinstance(issue, PlanIssue) and sum(map(_mentions_food, _list_options(issue))) > 1:
+    if sum(map(_mentions_food, _list_options(issue))) > 1:
         topics.add("food")
 
     asked = find_issue_categories(issue.name, question)
-    if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
+    if asked & TRIPS and not asked & MEALS:  # Turkey is a destination here
         topics.discard("food")
     return topics
 

@@ -14,7 +14,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
 from negotiation.debate import Contribution, Debate
 from parley.errors import InvalidEventError
-from parley.events.room import BallotCast, PassStarted, PositionWritten, RoundStarted, Submitted, TwinReplied
+from parley.events.room import PassStarted, PositionWritten, RoundStarted, Submitted, TwinReplied
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
@@ -41,7 +41,6 @@ class DisclosedWords(Schema):
     """A twin's own words, oldest first."""
 
     said: list[str] = Field([], description="Its posted positions and replies, or its answers and their wordings.")
-    quotable: list[str] = Field([], description="The wordings that a plan's review may quote.")
     confided: list[str] = Field([], description="Its notes, which only the mediator got.")
     has_hidden: bool = Field(False, description="It posted more, which the room has hidden since.")
 
@@ -120,11 +119,10 @@ async def _load_item(
 
 
 async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Debate:
-    """Read what was said in a room, without its drafts and counts. Only a plan's ballots are read, as they quote."""
-    kinds = (*_SPEECH, BallotCast) if config.proposal.plan else _SPEECH
+    """Read what was said in a room, without its drafts and counts."""
     debate = Debate()
     try:
-        for stored in await journal.read_kinds(room_address(config.proposal.room), kinds):
+        for stored in await journal.read_kinds(room_address(config.proposal.room), _SPEECH):
             debate.record(stored)
     except InvalidEventError:  # One room must not break the log.
         log.error("The disclosure log omits a room with an invalid event", extra={"room": config.proposal.room})
@@ -143,7 +141,6 @@ def collect_words(debate: Debate, person: str) -> DisclosedWords:
     noted = [source.text for note in select(debate.notes) for source in note]
     return DisclosedWords(
         said=_list_distinct(said),
-        quotable=_list_distinct(source.text for quotes in select(debate.quotes) for source in quotes),
         confided=_list_distinct(noted),
         has_hidden=any(message.text not in said for message in select(debate.messages, is_hidden=True)),
     )

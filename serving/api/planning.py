@@ -1,40 +1,31 @@
-"""What a planner does: get a brief, ask the twins, and submit a plan or its revision."""
+"""What a planner does: get a brief, and ask the twins."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
-from functools import partial
-from typing import Self
 
-from pydantic import ConfigDict, Field, model_validator
+from pydantic import ConfigDict, Field
 
 from actors.brief import MemberBrief, TwinAnswer
 from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
-from negotiation.config import RoomRequest
 from negotiation.names import distinguish_names
-from parley.attributes import Price, Topic
 from parley.context import ProjectDecision
 from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
-from parley.identity import PersonId, ProjectId, RoomId, Title
-from parley.issues.plan import MAX_PLAN_ITEMS
-from parley.issues.request import ItemRequest, PlanRequest
-from parley.rooms.config import CONCURRENT_TWINS, MAX_PARTICIPANTS, RoomConfig
-from parley.rooms.public import PlanReview
-from parley.schedule import Period, Timestamp
+from parley.identity import PersonId
+from parley.rooms.config import CONCURRENT_TWINS
+from parley.schedule import Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default, quote_text
 from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
 from serving.api.projects import list_context, require_member
 from serving.api.proposals import OpenProposal, list_open_proposals
-from serving.api.room_setup import configure_plan, load_plan_proposal
-from serving.api.rooms import create_room, load_room
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import if_present, in_project, shares_project
+from serving.auth.rules import in_project
 from serving.decision_log import ProjectLog
 from serving.services import Services
 
@@ -104,43 +95,6 @@ class InquiryOut(Schema):
 
     answers: list[TwinAnswer]
     items: list[ReportItem] = Field(description="The answers in words, for a person or an LLM.")
-
-
-class PlanIn(Schema):
-    """A whole proposal, as text, as typed terms, or both."""
-
-    model_config = ConfigDict(
-        json_schema_extra={
-            "examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn, €15 each"}]}]
-        }
-    )
-    project: ProjectId
-    title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
-    text: FreeText = Field("", max_length=20_000, description="It needs an LLM. Without one, give `items`.")
-    items: list[ItemRequest] = Field(
-        [], max_length=MAX_PLAN_ITEMS, description="Features, tasks, journeys or meals that are not in `text`."
-    )
-    start: Timestamp | None = None
-    end: Timestamp | None = None
-    period: Period | None = Field(
-        None, description="When its work is done. Unlike from `start` to `end`, nobody has to be free throughout."
-    )
-    price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
-    participants: list[PersonId] = Field(
-        [], max_length=MAX_PARTICIPANTS, description="Defaults to those of the revised plan, or else to all members."
-    )
-    topics: list[Topic] | None = Field(None, max_length=2, description="As for a room.")
-    revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
-    deadline_s: float | None = Field(
-        None, gt=0, le=86_400, description="Seconds for each count. Then twins do without their LLM, or are absent."
-    )
-
-    @model_validator(mode="after")
-    def _require_content(self) -> Self:
-        """Reject a plan that has neither text nor items."""
-        if not (self.text.strip() or self.items):
-            raise ValueError("give the plan's `text`, or its `items`")
-        return self
 
 
 @route("POST /projects/{id}/brief", errors=[404])
@@ -242,41 +196,6 @@ async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple
 
     decisions = [linked.resolve(now) for linked in reversed(selected)]
     return sorted(decisions, key=lambda decision: decision.valid_at), left_out
-
-
-@route("POST /plans", status=202, errors=[400, 404])
-@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
-async def submit_plan(
-    services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None
-) -> PlanReview:
-    """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
-
-    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
-    `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
-    """
-    config = await create_room(body, partial(_configure_review, body, services), services, access, idempotency_key)
-    review = (await load_room(config.proposal.room, services, access)).build_state().review
-    assert review is not None
-    return review
-
-
-async def _configure_review(body: PlanIn, services: Services, room: str) -> RoomConfig:
-    """Build the configuration of the room, with the ID `room`, that reviews a submitted plan.
-
-    Its participants default to the members who took part in the previous version, or else to all members.
-    """
-    members = (await services.adapters.registry.get_project(body.project)).members
-    previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
-    people = body.participants or [uid for uid in members if previous is None or uid in previous.participants]
-
-    request = RoomRequest(
-        project=body.project,
-        question=body.title,
-        participants=tuple(people),
-        **body.model_dump(include={"deadline_s", "topics"}),
-    )
-    plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
-    return await configure_plan(room, request, plan, previous, services)
 
 
 def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:

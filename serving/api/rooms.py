@@ -393,7 +393,7 @@ async def get_room(
     person: ReadAs = None,
     wait_s: WaitSeconds = 0,
 ) -> RoomState:
-    """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
+    """Get a room's status, options, conversation, result and record."""
     if wait_s:
         async with access.hold_stream():
             await wait_for_room(services, access, id, wait_s)

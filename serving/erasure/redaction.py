@@ -15,7 +15,6 @@ from parley.events.room import (
     ActionRecorded,
     BallotCast,
     PassEnded,
-    PlanAdvised,
     PositionWritten,
     ResultReached,
     RoomSummarised,
@@ -34,7 +33,7 @@ from parley.text.times import parse_time_pattern
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
-_CODE_FIELDS = ("rule", "code", "project", "room", "revises", "timezone", "model", "source", "currency", "rrule")
+_CODE_FIELDS = ("rule", "code", "project", "room", "timezone", "model", "source", "currency", "rrule")
 """Never changed, even if a person's UID is "star"."""
 _ID_FIELDS = ("id", "option", "candidate", "candidates", "parts", "agreed")
 _LABEL_FIELDS = ("label", "text", "answers", "unknowns")
@@ -120,13 +119,9 @@ class HiddenWords:
                 return event.replace(submission=_erase_message(message))
             case Submitted(submission=NoteCorrected() as note):
                 return event.replace(submission=note.replace(text=ERASED))
-            case BallotCast(ballot=ballot):
-                return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
             case TextDrafted(text=text) | PassEnded(text=text) if text:
                 red_lines = [line for line in text.red_lines if line.message in self._standing.values()]
                 return event.replace(text=text.replace(lines=(), red_lines=red_lines, translations={}))
-            case PlanAdvised():
-                return PlanAdvised()
             case _:
                 return event
 

@@ -48,7 +48,7 @@ async def load_task(room: str, call: ToolCall) -> Task:
     if task.status.state in OPEN_STATES:
         _explain_wait(task, state)
     elif state.result:
-        parts = [new_data_part(report_room(state)), new_text_part(_describe_result(state))]
+        parts = [new_data_part(report_room(state)), new_text_part(format_markdown(state.record))]
         task.artifacts.append(Artifact(artifact_id=f"{room}-{state.result.round}", name="result", parts=parts))
     return task
 
@@ -109,9 +109,3 @@ def _explain_wait(task: Task, state: RoomState) -> None:
             parts=[new_text_part(text)],
         )
         task.status.message.CopyFrom(message)
-
-
-def _describe_result(state: RoomState) -> str:
-    """Return the record, and any findings on a plan, for agents that read only text."""
-    findings = state.review.report if state.review else ()
-    return "\n".join([format_markdown(state.record), *findings])

@@ -10,7 +10,7 @@ from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotRow
 from negotiation.view import RoomState
 from parley.people import Project
 from parley.rooms.outcomes import Question
-from parley.rooms.public import DatedTask, GridRow, PlanReview, PublicMessage
+from parley.rooms.public import DatedTask, GridRow, PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.participants import OwnBallot
@@ -42,12 +42,6 @@ def report_answers(inquiry: InquiryOut) -> Json:
     return {"answers": _join_items(inquiry.items)}
 
 
-def report_submitted_plan(plan: PlanReview) -> Json:
-    """Report the items that the twins will check, and the sentences that belong to none."""
-    items = [item.label for item in plan.items]
-    return _drop_empty({"room_id": plan.room_id, "items": items, "unread": list(plan.unread)})
-
-
 def report_opened_room(room: RoomOut) -> Json:
     """Report a new room's ID and title, and how its question was understood."""
     return {"room_id": room.room_id, "title": room.title, "understood": room.understanding.text}
@@ -74,9 +68,6 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
     if ballot and state.status == "open":
         report["your_response"] = "asked again" if state.you.is_asked_again else state.you.response
         report["winner_id"] = state.result.id if state.result else None
-    if state.review:
-        review = state.review
-        report["plan"] = {"version": review.version, "status": review.status, "findings": list(review.report)}
     if state.result:
         report["winner"] = state.winner
         report["provisional"] = state.result.provisional

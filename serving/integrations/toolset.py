@@ -28,7 +28,6 @@ _TOOLS_BY_ROUTE = {
     "GET /people/[^/]+/releases": "list_sources",
     "GET /projects/[^/]+/decisions": "get_brief",
     "GET /rooms/[^/]+": "get_room",
-    "POST /plans": "submit_plan",
     "POST /rooms": "open_room",
     "POST /rooms/[^/]+/reopen": "reopen_room",
 }
@@ -171,23 +170,6 @@ TOOLS = {
         reports.report_answers,
         id="project",
     ),
-    "submit_plan": AgentTool(
-        planning.submit_plan,
-        "adds",
-        "Put a whole plan to the twins, who check each item. Read their findings with get_room.",
-        [
-            *("project", "title", "text", "items.label", "items.owner", "items.hours", "start", "end"),
-            *("period.start", "period.end", "price.amount", "price.currency", "price.per"),
-            *("participants", "revises", "idempotency_key"),
-        ],
-        reports.report_submitted_plan,
-        hints={
-            "text": "The plan in prose, if the server has an LLM. Otherwise give `items`.",
-            "start": "Only for an occasion that everybody attends.",
-            "price.currency": "Such as EUR.",
-            "revises": "The `room_id` of the previous version. Keep unchanged items word for word.",
-        },
-    ),
     "open_room": AgentTool(
         rooms.open_room,
         "adds",
@@ -211,7 +193,7 @@ TOOLS = {
     "get_room": AgentTool(
         _read_room,
         "reads",
-        "Get a room's result, record and conversation, a plan's findings, and your person's ballot. While `status` is "
+        "Get a room's result, record and conversation, and your person's ballot. While `status` is "
         "`counting`, call it again. Do nothing that cannot be undone while it is `open` or the result is "
         "`provisional`: somebody may yet rule the winner out. A `best_guess` may change when people answer.",
         ["room_id", "person"],
@@ -219,14 +201,13 @@ TOOLS = {
     "close_room": AgentTool(
         _close_room,
         "replaces",
-        "Adopt an accepted plan, or stop waiting for people. This books its times and sends invitations. Returns the "
-        "room: a plan is adopted only if its `status` is `accepted`.",
+        "Stop waiting for people. This books the result's times and sends invitations. Returns the room.",
         ["room_id"],
     ),
     "cancel_room": AgentTool(
         changes.cancel_room,
         "replaces",
-        "Cancel a room or a plan permanently, even if it has closed. This also cancels its calendar events.",
+        "Cancel a room permanently, even if it has closed. This also cancels its calendar events.",
         ["room_id"],
     ),
     "tell_twin": AgentTool(

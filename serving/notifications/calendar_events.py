@@ -119,7 +119,7 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
                 sanitize_title(issue, title) if several else title,
                 sanitize_title(format_option(winner, proposal.issues), ""),
                 *first,
-                status="TENTATIVE" if closing.is_tentative else "CONFIRMED",
+                status="TENTATIVE" if closing.provisional else "CONFIRMED",
                 changed_at=closing.at,
                 rrule=write_rule(candidate.series, zone) if candidate.series else None,
             )

@@ -262,7 +262,6 @@ def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tupl
             absences.append(result.list_absent(choice.issue, candidate.id))
 
     outcome = chosen or result.outcome
-    is_tentative = result.provisional or history.awaits_acceptance(record)
     for person in _list_readers(history, record):
         missed = [person in absent for absent in absences]
-        yield person, (outcome, is_tentative, missed)
+        yield person, (outcome, result.provisional, missed)

@@ -406,7 +406,6 @@ def has_changed(before: Ballot, now: Ballot) -> bool:
 
 def _list_limits(ballot: Ballot) -> list[object]:
     """Return the parts of a ballot that state limits, in a form that can be compared with another's."""
-    objections = {(objection.candidate, objection.evidence_id) for objection in ballot.objections}
     clashes = {(clash.parts, clash.limits, clash.is_certain) for clash in ballot.clashes}
     return [
         ballot.hours,
@@ -414,7 +413,6 @@ def _list_limits(ballot: Ballot) -> list[object]:
         ballot.working_hours,
         ballot.sum_limits,
         ballot.has_unread,
-        objections,
         clashes,
     ]
 

@@ -22,16 +22,10 @@ from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.context.reader import READ_CONTEXT
 from negotiation.mediator_llm import MEDIATE
-from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import PARSE
-from negotiation.parsing.verification import restore_candidate
-from negotiation.plans.reading import READ_PLAN
-from negotiation.plans.review import EDIT_PLAN, advise_planner
-from negotiation.tally import count_room
 from parley.chat import Receipt
 from parley.commands import Command
 from parley.context import ContextSource
-from parley.issues.plan import Plan
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.matching import MatchRequest
@@ -39,7 +33,6 @@ from parley.records import Evidence
 from parley.rooms.debate import Source
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
-from tests.unit.negotiation.plan_reviews import submit
 from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
@@ -63,8 +56,6 @@ _ANSWERS = {
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
-    "PlanOutput": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
-    "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "ToldOutcome": {"reply": "I have forgotten it."},
     "WrittenSearches": {"searches": ["I love fish"]},
@@ -89,8 +80,6 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
     profile = await group.twins["ana"].memory.profile()
     briefs = [await twin.brief(PROJECT, "Dinner") for twin in group.twins.values()]
     proposal = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().proposal
-    plan = await group.get_history((await submit(group, "Sushi, pizza")).room_id)
-    count = count_room(plan, now, group.twins)
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
@@ -110,12 +99,10 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE + aside)]),
-        READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }
     return {
         **{job: _bind(job, argument) for job, argument in arguments.items()},
         SUGGEST: lambda model: SUGGEST.run(model, match),
-        EDIT_PLAN: lambda model: advise_planner(model, plan, count),
     }
 
 

@@ -44,7 +44,7 @@ async def look_up_decisions(question: str, request: AnswerRequest, similarity: S
 
     newest = sorted(request.decisions, key=lambda found: found.decision.valid_at, reverse=True)
     if plain == _PLAN_FORM:
-        plans = [found for found in newest if found.is_plan] or [found for found in newest if found.decision.items]
+        plans = [found for found in newest if found.decision.items]
         return _quote("profile", "From the decision log:", plans, "", request)
     if topic is None:
         return None

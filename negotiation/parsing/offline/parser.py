@@ -5,13 +5,12 @@ from collections.abc import Iterator, Sequence
 from typing import override
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
-from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, merge_issue
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
     make_candidate,
     make_choice,
     make_open_time,
-    make_proposal_question,
     make_subset,
     make_task,
     make_yes_no,
@@ -107,10 +106,6 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     zone = find_zone(request.question, request.timezone)
     request = request.replace(timezone=zone, question=complete_positions(request.question))
 
-    intent, _ = split_proposal(request.question)
-    if intent != "decision" and may_be_proposal(request):
-        return make_proposal_question(intent, request, "rules")
-
     reader = RuleReader(request)
     sentences = list(filter(None, map(reader.take_rules, split_sentences(request.question))))
     plan = read_task_plan(sentences, request)
@@ -149,24 +144,6 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         budget=reader.budget,
         unused=tuple(dict.fromkeys([*builder.find_unused(merged or issues), *unread, *builder.find_unread(issues)])),
     )
-
-
-def split_proposal(question: str) -> tuple[Intent, str]:
-    """Return the intent of "Proposal: PLAN" or "Revised proposal: PLAN", and PLAN without a short closing question.
-
-    For any other form, return "decision" and the whole question.
-    """
-    heading, _, text = question.partition(":")
-    words = split_words(heading)
-    sentences = split_sentences(text)
-    if "proposal" not in words or len(words) > 3 or not sentences:
-        return "decision", question
-
-    if sentences[1:] and sentences[-1].endswith("?") and len(sentences[-1].split()) <= 5:
-        text = text.rstrip().removesuffix(sentences[-1])
-    elif has_alternatives(sentences[-1]):
-        return "decision", question
-    return "revision" if "revised" in words else "proposal", text.strip()
 
 
 def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOutline:

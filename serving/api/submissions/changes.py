@@ -145,7 +145,7 @@ async def cancel_room(services: Services, access: Access, id: Uid) -> Submission
 async def close_room(services: Services, access: Access, id: Uid, body: CloseIn = _PLAIN_CLOSING) -> SubmissionOut:
     """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
-    This is also how a plan is accepted. Closing a closed room again has no effect.
+    Closing a closed room again has no effect.
     """
     receipt = await services.rooms.submit(id, CloseRequested(accept=body.accept))
     return SubmissionOut(id=receipt.id)

@@ -40,7 +40,6 @@ function renderItem(item, project) {
   const asker = asked_by && `${brief ? "asked" : "opened"} by ${asked_by}`;
   const others = !brief && audience_names.length > 0 && `with ${formatNames(audience_names)}`;
   const lacksWords = brief ? !words.said.length : !item.question; // They were erased, or 0.3.0 kept none.
-  const isSilent = lacksWords ? !named.length : !(words.said.length || words.quotable.length || words.has_hidden);
   return h(
     ".stack.disclosed",
     renderTitle(item),
@@ -48,7 +47,6 @@ function renderItem(item, project) {
     isSilent && h("small", brief ? "It quoted nothing of yours." : "It told the others nothing."),
     renderLines("It said", words.said),
     words.has_hidden && h("small", "It posted words that have since been withdrawn or hidden."),
-    renderLines("The plan’s review may quote", words.quotable),
     renderLines("Told the mediator in confidence", words.confided),
     lacksWords && renderLines("It drew on", named),
     renderLines("Checked in your sealed ballot", checked),

@@ -24,7 +24,7 @@ const KINDS = [
 ];
 
 /**
- * `read()` returns the issues in the schema of `POST /rooms`. A plan cannot be edited, and gives none.
+ * `read()` returns the issues in the schema of `POST /rooms`.
  * @param {Api.Understanding} understanding @param {Setting} setting
  */
 export function createIssueEditor(understanding, setting) {
@@ -65,13 +65,13 @@ export function createIssueEditor(understanding, setting) {
     );
   };
 
-  for (const issue of understanding.issues) if (issue.kind !== "plan") append(issue);
+  for (const issue of understanding.issues) append(issue);
   showPlanning();
   const original = JSON.stringify(read());
   const element = h(
     ".stack",
     renderUnused(understanding.unused),
-    blocks.size ? [list, planning, additions] : h("p", "This is a whole proposal, which everybody accepts or rejects."),
+    [list, planning, additions],
     renderNotes(understanding, setting.zone),
   );
   return { element, read, isChanged: () => JSON.stringify(read()) !== original };

@@ -23,7 +23,7 @@ export function renderSummary({ understanding, timezone }) {
   return h(
     ".stack.understood",
     renderUnused(understanding.unused),
-    others.map((issue) => (issue.kind === "plan" ? renderPlan(issue) : renderIssue(issue, timezone, visible))),
+    others.map((issue) => renderIssue(issue, timezone, visible)),
     tasks.length > 0 && renderTasks(tasks, timezone),
     notes.length > 0 && h("div", fold(notes, MAX_NOTES, undefined, "ul")),
   );
@@ -85,12 +85,6 @@ function renderTasks(tasks, zone) {
   const days = tasks.flatMap(({ period }) => (period ? [period.start, period.end] : [])).sort();
   const period = days.length ? `${describeDay(days.at(0))} to ${describeDay(days.at(-1))}` : "";
   return renderPart("Who does what", period, renderItems(items, MAX_TASKS));
-}
-
-/** @param {Api.PlanIssue} issue */
-function renderPlan({ plan }) {
-  const items = plan.items.map(({ label }) => renderItem(label));
-  return renderPart("A plan", "accepted or rejected as a whole", renderItems(items, MAX_TASKS));
 }
 
 /** @param {{ start?: string, end?: string }} time @param {string} zone */

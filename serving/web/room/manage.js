@@ -39,25 +39,23 @@ export function renderDraft(state) {
 
 /** @param {Room} state */
 export function renderControls(state) {
-  const { may_manage, may_reopen, status, review, config } = state;
+  const { may_manage, may_reopen, status, config } = state;
   const managesOpenRoom = may_manage && status === "open";
   return [
     may_reopen && button("Reopen the room", () => openReopenDialog(state)),
     status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
-    may_manage && isActive(state) && !review && button("Change the options", () => openCorrectionDialog(state)),
+    may_manage && isActive(state) && button("Change the options", () => openCorrectionDialog(state)),
     managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
   ];
 }
 
 /**
- * The organiser's next step: to close an open room, to accept a plan, or to go on with the same people.
+ * The organiser's next step: to close an open room, or to go on with the same people.
  * @param {Room} state
  */
 export function renderNextStep(state) {
-  const { status, closed_by, review, room_id, me } = state;
+  const { status, room_id, me } = state;
   if (status === "open") return button("Close the room", () => openCloseDialog(state));
-  if (closed_by === "twins" && review?.status === "accepted")
-    return button("Accept the plan", () => closeRoom(state, {}), { class: "primary" });
   return me.uid && h("a.button", { href: path`#/ask-again/${room_id}` }, "Ask them something else");
 }
 

@@ -66,10 +66,10 @@ export function createParticipation(showsLink) {
 
 /** @param {Room} state */
 function warnOfGuests(state) {
-  if (state.config.proposal.admits_guests || !(hasDebate(state) || state.review)) return "";
+  if (state.config.proposal.admits_guests || !hasDebate(state)) return "";
   const hiding =
     "A link permanently hides what the twins and the mediator have written here, as it may be for members only.";
-  if (state.status === "closed" || state.review) return `${hiding} Votes and any decision stay.`;
+  if (state.status === "closed") return `${hiding} Votes and any decision stay.`;
   return `${hiding} The debate is held again without the project’s posts, notes and members-only records.`;
 }
 

@@ -16,7 +16,6 @@ import { createOwnBallot } from "./own-ballot.js";
 import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
-import { renderPlan } from "./plan.js";
 import { createOwnPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderHeadline, renderOutcome } from "./record.js";
@@ -86,7 +85,7 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, belowProposal, offers.element, own.card, belowResult, seatRequests, shared.plan],
+      [beforeResult, record, belowProposal, offers.element, own.card, belowResult, seatRequests],
       [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
@@ -152,13 +151,12 @@ function createSharedParts(remove, onObject) {
     outcome: h(".stack"),
     grid: h("div"),
     controls: actions(),
-    plan: h("div"),
     cost: h("div"),
     endings: h("div"),
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, result, understanding, record, grid, review } = state;
+    const { status, result, understanding, record, grid } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
@@ -170,12 +168,11 @@ function createSharedParts(remove, onObject) {
     redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
     redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
-    redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
+    redraw(parts.controls, [terms, understanding], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
       const usage = renderUsage(state.cost);
       return usage && h("details.card.folded-card", { id: "cost" }, h("summary", h("h2", "Cost")), usage);
     });
-    redraw(parts.plan, review, () => review && renderPlan(state));
     redraw(parts.endings, status === "cancelled", () => state.may_manage && renderEndings(state, remove));
   };
   return { ...parts, update };

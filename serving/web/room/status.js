@@ -28,7 +28,7 @@ export const describeTurnout = ({ answered, expected }) =>
 export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";
 
 /** @param {Room} state */
-export const hasDebate = ({ config, review }) => config.mode !== "poll" && !config.is_secret && !review;
+export const hasDebate = ({ config }) => config.mode !== "poll" && !config.is_secret;
 
 /** @param {Pick<Api.RoomSummary, "status">} room */
 export const statusTag = ({ status }) => tag(...STATUSES[status]);

@@ -2,4 +2,4 @@
 
 import pytest
 
-pytest.register_assert_rewrite("tests.unit.negotiation.plan_reviews", "tests.unit.negotiation.scripted_parsing")
+pytest.register_assert_rewrite("tests.unit.negotiation.scripted_parsing")

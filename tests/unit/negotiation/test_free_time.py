@@ -19,10 +19,9 @@ from parley.profile.hours import compute_working_hours
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
+from parley.rooms.submissions import Reopened, RoomCancelled
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
-from tests.unit.negotiation.plan_reviews import list_causes, submit
 from tests.unit.negotiation.task_plans import ANA, MONDAY, NOW, TWO_WEEKS, configure, list_rows, plan, task
 from tests.unit.privacy.group import Group, add_entry
 
@@ -169,20 +168,6 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
     assert not (await group.submit(first)).winner
     await group.submit(second, RoomCancelled(), reopen=False)
     assert (await group.submit(first, Reopened())).winner
-
-
-async def test_an_accepted_plan_takes_hours_from_others_but_not_from_its_revisions() -> None:
-    group = await Group.create(ana="", ben="I love hiking.")
-    period = TWO_WEEKS.model_dump(mode="json")
-    await add_entry(group, "ana", Capacity(amount=10, per="week"))
-    first = await submit(group, "- Hiking (Ana, 20 h)", period=period)
-    await group.submit(first.room_id, CloseRequested())
-    assert list_causes(await submit(group, "- Maps (Ana, 5 h)", period=period)) == {"Maps": "limit"}
-    second = await submit(group, "- Hiking (Ana, 30 h)", period=period, revises=first.room_id)
-    third = await submit(group, "- Hiking (Ana, 15 h)", period=period, revises=second.room_id)
-    await group.submit(third.room_id, CloseRequested())
-    assert not list_rows(await plan(group, task("maps", 6, "ana")))
-    assert list_rows(await plan(group, task("maps", 5, "ana")))
 
 
 def test_superseded_work_counts_again_if_its_successor_is_cancelled() -> None:

@@ -9,19 +9,18 @@ from serving.readings import ReusingParser
 from tests.fakes.room_people import OPENED_AT
 
 
-async def test_a_question_and_its_plan_are_each_read_once(tmp_path: Path) -> None:
+async def test_a_reading_is_reused_only_for_the_same_request(tmp_path: Path) -> None:
     request = ParseRequest(question="Pizza or sushi?", asked_at=OPENED_AT)
     settings = Settings(state=tmp_path)
-    titles = iter(["first", "second", "third"])
+    titles = iter(["first", "second"])
 
-    async def read(asked: ParseRequest) -> ParsedQuestion:
-        return parse_question(asked).replace(parsed_by="model", title=next(titles))
+    class ScriptedParser(OfflineQuestionParser):
+        async def parse(self, request: ParseRequest) -> ParsedQuestion:
+            return parse_question(request).replace(parsed_by="model", title=next(titles))
 
-    preview = ReusingParser(OfflineQuestionParser(), settings)
-    await preview.reuse(request, read)
-    await preview.reuse(request, read, "plan")
+    preview = ReusingParser(ScriptedParser(), settings)
+    await preview.parse(request)
 
-    opening = ReusingParser(OfflineQuestionParser(), settings, preview.reading)
+    opening = ReusingParser(ScriptedParser(), settings, preview.reading)
     assert (await opening.parse(request)).title == "first"
-    assert (await opening.reuse(request, read, "plan")).title == "second"
-    assert (await opening.reuse(request, read, "another plan")).title == "third"
+    assert (await opening.parse(request.replace(question="Tea or coffee?"))).title == "second"
