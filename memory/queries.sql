@@ -197,7 +197,7 @@ WITH marked AS (
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id,
        CASE WHEN kind = 'result' AND version < counted_at
             THEN jsonb_set((payload - 'summary') #- '{result,blind_questions}', '{result,questions}',
-                           jsonb_path_query_array(payload, '$.result.questions[*] ? (@.kind != "rating")'))
+                           jsonb_path_query_array(payload, '$.result.questions[*] ? (@.kind != "ballot")'))
             ELSE payload END
 FROM ranked WHERE kind <> 'counted' OR version = last_alike ORDER BY version;
 

@@ -98,8 +98,6 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
     It does if the room has moved on since: for example, a question is open again, or a reopened room has closed.
     """
     match submission:
-        case Vote(card=str(card)):
-            return card not in history.get_submissions().answered_questions
         case Vote(person=person) if is_asked_again(history, person):
             return True
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer

@@ -15,7 +15,7 @@ from negotiation.visibility import Reader, Visibility
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from parley.rooms.question import format_option
-from parley.rooms.submissions import CandidateAnswer, Submission, Vote
+from parley.rooms.submissions import CandidateAnswer, Submission
 
 
 def build_ballot_paper(history: RoomHistory) -> BallotPaper:
@@ -52,14 +52,16 @@ def fill_ballot(history: RoomHistory, person: str | None, predicted: Ratings | N
     `predicted` takes the place of the twin's ballot, for somebody without a seat.
     """
     form = build_ballot_form(history, person or "")
+    ruled_out = Visibility(history, Reader(person)).collect_ruled_out()
     if not person:
-        return form.list_sections((), {})
+        return form.list_sections((), {}, ruled_out)
 
     ratings = find_twin_ratings(history, person) if predicted is None else predicted
     submissions = history.get_submissions()
     marks = list_standing_marks(person, submissions, ratings)
     own = OwnVote(person, submissions)
-    return form.list_sections(marks, {target: own.drop_confirmed(target, rating) for target, rating in ratings.items()})
+    settled = {target: own.drop_confirmed(target, rating) for target, rating in ratings.items()}
+    return form.list_sections(marks, settled, ruled_out)
 
 
 def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
@@ -97,7 +99,7 @@ def check_answer(history: RoomHistory, question: Question, answer: Submission) -
     """
     asked_about = history.consents.get_version(question.id)
     removed = history.consents.compare(asked_about, history.get_submissions().version).removed
-    marks = answer.marks if isinstance(answer, Vote | CandidateAnswer) else ()
+    marks = answer.marks if isinstance(answer, CandidateAnswer) else ()
     if any(mark.is_in_favour and mark.target in removed for mark in marks):
         raise RequestError("The options have changed since you were asked.", 409, "Reload the ballot, and vote there.")
 

@@ -10,10 +10,9 @@ from dataclasses import dataclass, field, replace
 from typing import override
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
-from negotiation.cards import parse_ratings, read_ratings
 from negotiation.messages import write_comment, write_hiding, write_note
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer, Ratings, mark_mediated
-from negotiation.people.ballot_paper import SKIP_CARD, BallotPaper
+from negotiation.people.ballot_paper import BallotPaper
 from negotiation.seats import Approval, is_needed, require_seat, require_speaker
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
@@ -174,12 +173,11 @@ class AcceptBallot(RoomCommand):
 
 @dataclass(frozen=True)
 class AnswerQuestion(RoomCommand):
-    """A person's answer to the question with the ID `question`. The `ratings` of a card, by label, count as a vote."""
+    """A person's answer to the question with the ID `question`."""
 
     person: str
     question: str
-    answer: str = ""
-    ratings: Mapping[str, CardAnswer | float] = field(default_factory=dict)
+    answer: str
 
     @override
     def read(self, history: RoomHistory) -> RoomInput:
@@ -189,10 +187,7 @@ class AnswerQuestion(RoomCommand):
         if question is None or question.person != person:
             raise RequestError(f"{person} was asked no such question.", 404, "Load the inbox again.")
 
-        if self.ratings or (question.kind == "rating" and self.answer.strip().casefold() != SKIP_CARD):
-            answer = parse_ratings(history, question, self.ratings or read_ratings(question, self.answer))
-        else:
-            answer = build_ballot_paper(history).parse_answer(question, self.answer)
+        answer = build_ballot_paper(history).parse_answer(question, self.answer)
         check_answer(history, question, answer)
         return RoomInput(answer)
 

@@ -84,10 +84,8 @@ def _collect_adopted(history: RoomHistory) -> set[str]:
     return {id for winner in winners if winner for _, id in winner.with_listed_ids().parts}
 
 
-def _describe_vote(
-    history: RoomHistory, given: Vote | CandidateAnswer, paper: BallotPaper, why: str
-) -> VoteLesson | None:
-    """Put a vote or answer beside the twin's ballot and what it replaces. None for a card on options since edited."""
+def _describe_vote(history: RoomHistory, given: Vote | CandidateAnswer, paper: BallotPaper, why: str) -> VoteLesson:
+    """Put a vote or answer beside the twin's ballot and what it replaces."""
     person = given.person
     proposal = history.get_config().proposal.with_issues(paper.issues)
     lesson = VoteLesson(
@@ -98,21 +96,12 @@ def _describe_vote(
 
     submissions = history.get_submissions()
     own = OwnVote(person, submissions)
-    standing = [marked.mark for marked in own.marks.values()]
-    if given.card:  # It adds to their vote.
-        if given.version != submissions.version:
-            return None
-        rated = {mark.issue for mark in given.marks}
-        marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
-        return replace(lesson, given=given.replace(marks=marks))
-
     earlier = submissions.list_votes(person)
     agreed = [mark for option in own.agreements.values() for mark in _mark_parts(option, person, proposal)]
     if not (earlier or agreed):
         return lesson
     last = earlier[-1] if earlier else Vote(person=person)
-    marks = standing if last.card else last.marks
-    return replace(lesson, replaced=last.replace(marks=[*marks, *agreed]))
+    return replace(lesson, replaced=last.replace(marks=[*last.marks, *agreed]))
 
 
 def _describe_agreement(history: RoomHistory, person: str, option: Option, proposal: RoomQuestion) -> VoteLesson:

@@ -3,13 +3,11 @@
 A room knows a limit only by its evidence ID, so nothing here can name one.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
-from negotiation.cards import deal_cards
 from negotiation.confirmations import derive_question_id
-from negotiation.outcomes.regret import UsefulRating
 from negotiation.outcomes.winner import Ending, TallyInput, list_silent
-from negotiation.people.ballot_paper import NO, YES
+from negotiation.people.ballot_paper import LEAVE_TO_TWIN, NO, YES
 from negotiation.people.submissions import Submissions
 from parley.issues import Issue
 from parley.options import Option
@@ -18,32 +16,32 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer
 
 _MAX_PLAIN_QUESTIONS = 3
-_URGENCY: tuple[QuestionKind, ...] = ("unknown", "rating", "opinion")
+_URGENCY: tuple[QuestionKind, ...] = ("unknown", "ballot", "opinion")
 
 
 def select_questions(
     inputs: TallyInput,
     ending: Ending,
     required: Sequence[Question],
-    ratings: Sequence[UsefulRating],
+    unrated: Collection[str],
     delegating: set[str],
     submissions: Submissions,
 ) -> list[Question]:
-    """Return the required questions, then cards, then a few on availability or open opinions. Nobody gets two.
+    """Return the required questions, requests to mark ballots, and a few on availability or opinions: one per person.
 
     Args:
         inputs: The round's options and final ballots.
         ending: How it ends.
         required: The questions about hard limits.
-        ratings: Those that could change the result, the most valuable first.
+        unrated: The people whose unknown ratings could change the result.
         delegating: Who leaves their ratings to their twin, and so gets only required questions.
         submissions: Those that the round includes.
     """
     config = inputs.config
     answered = submissions.answered_questions
     excused = {question.person for question in required} | delegating
-    cards = deal_cards(inputs, [rating for rating in ratings if rating.person not in excused], submissions)
-    excused.update(card.person for card in cards)
+    requests = [ask_to_mark(person) for person in sorted(unrated) if person not in excused]
+    excused.update(unrated)
 
     found: list[Question] = []
     limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
@@ -52,7 +50,7 @@ def select_questions(
             found += _ask_unknowns(inputs, ending.winner, submissions)
         if not ending.winner.wording:
             found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
-    elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
+    elif ending.outcome in ("no_opinion", "no_candidates") and not unrated:
         silent = list_silent(inputs) or config.proposal.participants
         issues = [issue.without_mediated() for issue in (*inputs.proposal.issues, *inputs.unfilled_issues)]
         found += _ask_opinions(inputs, issues, silent)
@@ -63,11 +61,18 @@ def select_questions(
 
     askable = [question for question in found if question.person not in excused and question.id not in answered]
     others = keep_most_urgent(askable)
-    return [*required, *cards, *others[:limit]]
+    return [*required, *requests, *others[:limit]]
+
+
+def ask_to_mark(person: str) -> Question:
+    """Build the request that a person mark their ballot. It names no option, and so says nothing about the count."""
+    text = "Please mark your ballot. Your twin does not know your view of every option, and it could change the result."
+    id = derive_question_id(person)
+    return Question(id=id, person=person, kind="ballot", text=text, answers=(LEAVE_TO_TWIN,))
 
 
 def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
-    """Keep one question per person: on what is possible for them, else a card, else on their opinion.
+    """Keep one question per person: on what is possible for them, else on their ballot, else on their opinion.
 
     The count that follows its answer asks the next.
     """

@@ -61,7 +61,7 @@ _LLM_FAILURES: dict[LlmFailure, str] = {
     "failed": "The LLM refused a part of this count, or its answer was unusable.",
 }
 _PENDING: dict[PendingReason, str] = {
-    "limit": "Some details are still to be confirmed.",
+    "limit": "It may conflict with somebody's hard limit, which they have yet to confirm.",
     "import": "Some files or messages had not been read at the time of the count.",
     "unrated": "Not everybody's preferences could be taken into account.",
     "absent": "No twin has checked it for {people}.",
@@ -244,8 +244,6 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
         return "Nothing was decided: the work could not be shared out."
     if result.outcome == "no_candidates" and not any(issue.candidates or issue.decides_time for issue in asked.issues):
         return "Nothing was decided: the twins found nothing suitable to propose."
-    if result.outcome == "no_opinion" and any(part.reason == "unrated" for part in result.ineligible):
-        return "Nothing was decided: too few have rated the options."
     if result.winner is None:
         return f"{_OUTCOMES[result.outcome]}."
 
@@ -669,7 +667,6 @@ class _Writer:
             "Already past": [part.label for part in result.ineligible if part.reason == "past"],
             "Ruled out": [] if result.accepted else ruled_out,
             "Refused by most who have a view": [part.label for part in result.ineligible if part.reason == "refused"],
-            "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }
 
         named = {member.label for member in result.members if member.status != "out"}

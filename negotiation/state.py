@@ -395,7 +395,7 @@ class RoomHistory:
         lost = self.find_lost_candidates(self.last_count)
 
         asked = list(self.last_count.questions.values())
-        if self.last_count.closed_by:  # Up to 0.3, a closing kept cards too.
+        if self.last_count.closed_by:  # Up to 0.3, a closing kept other questions too.
             asked = [question for question in asked if question.is_about_limit]
         standing = (question for question in asked if question.person in seated and not _names_any(question, lost))
         return [question for question in standing if person in (None, question.person) and question.id not in answered]

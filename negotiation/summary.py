@@ -3,7 +3,7 @@
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from negotiation.context.supersession import list_warnings, write_ballot_notice
+from negotiation.context.supersession import list_warnings
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.personal import describe_work
@@ -46,7 +46,6 @@ def summarise_room(history: RoomHistory) -> Summary:
         participants=config.proposal.participants,
         removed=config.removed,
         options=tuple(config.proposal.list_labels()[:_MAX_OPTIONS]),
-        ballot_notice=write_ballot_notice(config),
         outcome=shown.outcome if shown else None,
         provisional=bool(shown and shown.provisional),
         is_best_guess=bool(shown and shown.is_best_guess),

@@ -8,11 +8,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from statistics import fmean
 
-from negotiation.cards import deal_cards
 from negotiation.confirmations import Confirmations
-from negotiation.deadline import is_closing
 from negotiation.options.candidates import remove_mediated
-from negotiation.options.opinions import Opinions, Target, index_targets, list_targets
+from negotiation.options.opinions import Opinions, index_targets
 from negotiation.options.pool import build_pool, select_members
 from negotiation.outcomes.attendance import (
     confirm_acceptance,
@@ -21,18 +19,24 @@ from negotiation.outcomes.attendance import (
     list_missed_times,
     list_not_attending,
 )
-from negotiation.outcomes.mediated import Challenge, admit_mediated, is_known
-from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
-from negotiation.outcomes.turnout import count_turnout, find_unrated
+from negotiation.outcomes.mediated import Challenge, admit_mediated
+from negotiation.outcomes.turnout import count_turnout
+from negotiation.outcomes.unknowns import (
+    collect_impossible,
+    find_unknowns,
+    level_unknowns,
+    list_unknown_owners,
+    turn_against,
+)
 from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_silent
 from negotiation.people.counted import apply_own_vote, count_ballot
 from negotiation.people.own_vote import OwnVote
-from negotiation.questions import select_questions
+from negotiation.questions import ask_to_mark, select_questions
 from negotiation.state import RoomHistory
 from negotiation.validation import recall_ballot
 from parley.context import ContextCheck
 from parley.issues.choice import SubsetIssue
-from parley.options import MEDIATED, REFUSED_BELOW, Option
+from parley.options import REFUSED_BELOW, Option
 from parley.rooms.ballots import Ballot, CountedBallot, Rating
 from parley.rooms.context_checks import apply_context, check_choices, list_joint_violations, list_violations
 from parley.rooms.outcomes import Attendance, Member, Outcome
@@ -56,7 +60,7 @@ class Count:
         proposal: The question with every candidate that was counted.
         pool: The listed options, and last the mediator's proposal if it keeps the terms of the question.
         counted: Each person's ratings on those.
-        leader: What would win if the room did not wait for people.
+        leader: The winner, if there is one.
         is_disputed: Somebody is clearly against the leader or a part of it, or a set has a contested item.
         is_deadlocked: Each listed option is ruled out, has somebody against it, or leaves most people cold.
         ruled_out: The labels of what cannot win.
@@ -94,13 +98,8 @@ def count_room(
         known: Pools that are not journalled yet, whose task plans need not be solved again.
     """
     teller = _Teller(history, now, draft)
-    free = teller.hold_contest(known)
-    unrated = find_unrated(free.whole, teller.votes) if teller.config.wait_for_people else {}
-    contest = teller.bar_unrated(free, unrated)
-    if teller.is_blind_lead(contest):
-        contest = replace(contest, ending=Ending("no_opinion"))
-    awaited = teller.list_awaited(free.ending.winner, unrated, teller.list_delegating(contest))
-    result = teller.build_result(contest, awaited)
+    contest = teller.hold_contest(known)
+    result = teller.build_result(contest)
 
     pool = contest.whole.pool
     counted = {ballot.person: ballot for ballot in contest.counted}
@@ -114,13 +113,13 @@ def count_room(
         pool=pool,
         counted=counted,
         result=result,
-        leader=free.ending.winner,
-        is_disputed=_is_disputed(free),
-        is_deadlocked=_is_deadlocked(free.listed),
-        ruled_out=_list_ruled_out(free.listed),
-        mediated_failure=free.challenge.find_failure() if free.challenge else teller.breach,
-        is_mediated_possible=free.challenge is not None and free.challenge.is_possible,
-        awaits_consent=free.challenge is not None and free.challenge.awaits_consent,
+        leader=contest.ending.winner,
+        is_disputed=_is_disputed(contest),
+        is_deadlocked=_is_deadlocked(contest.listed),
+        ruled_out=_list_ruled_out(contest.listed),
+        mediated_failure=contest.challenge.find_failure() if contest.challenge else teller.breach,
+        is_mediated_possible=contest.challenge is not None and contest.challenge.is_possible,
+        awaits_consent=contest.challenge is not None and contest.challenge.awaits_consent,
     )
 
 
@@ -189,7 +188,7 @@ class _Teller:
             if cast is None and not (own.is_given or own.agreements):
                 continue
 
-            cast = cast or Ballot(person=person)
+            cast = level_unknowns(cast) if cast else Ballot(person=person)
             is_removed = person in self.config.removed
             if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
                 cast = _forget_draft(cast, self.proposal)
@@ -197,12 +196,12 @@ class _Teller:
             if not is_removed or _may_veto(ballot, own):
                 yield ballot
 
-    def hold_contest(self, known: Sequence[Pool], unrated: Collection[Target] = ()) -> _Contest:
+    def hold_contest(self, known: Sequence[Pool]) -> _Contest:
         """Apply the voting rule to the listed options, and put the mediator's proposal against their leader.
 
-        The task plans in `known` pools are reused. What is `unrated` cannot win.
+        The task plans in `known` pools are reused.
         """
-        listed = self._count_listed(known, unrated)
+        listed = self._count_listed(self._ballots, known)
         whole = self._add_mediated(listed)
         ending = find_winner(listed)
 
@@ -216,7 +215,7 @@ class _Teller:
         if self._mediated is None:
             return _Contest(listed, whole, whole.counted, ending)
         challenge = Challenge(whole, self._mediated, ending.winner)
-        if not challenge.find_failure() and (MEDIATED, self._mediated.id) not in unrated:
+        if not challenge.find_failure():
             ending = check_quorum(whole, self._mediated)
         elif ending.outcome == "no_candidates" and not challenge.is_possible:
             ending = Ending("all_vetoed")
@@ -224,9 +223,9 @@ class _Teller:
             ending = Ending("none_acceptable" if whole.opinions.voters else "no_opinion")
         return _Contest(listed, whole, whole.counted, ending, challenge)
 
-    def _count_listed(self, known: Sequence[Pool], unrated: Collection[Target]) -> TallyInput:
+    def _count_listed(self, ballots: Mapping[str, Ballot], known: Sequence[Pool]) -> TallyInput:
         """Build the pool of listed options, and everybody's ratings on them."""
-        opinions = Opinions(self._listed, self._ballots, self._now, unrated)
+        opinions = Opinions(self._listed, ballots, self._now)
         last_filled = next((record.pool for record in reversed(self._history.rounds) if record.options), None)
         earlier = list(filter(None, (self._record.pool, last_filled, *known)))
         pool = build_pool(opinions, self.config.make_rng("pool"), earlier)
@@ -252,67 +251,11 @@ class _Teller:
         """Return each person's ratings on these whole options, or nothing without options."""
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
-    def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
-        """Return the contest `free`, or a recount without the `unrated` candidates if its winner has any of them.
-
-        The recount ends in "no_opinion" if nothing is left or most are against its winner, which must not win for lack
-        of rivals.
-        """
-        if free.accepted or list_targets(free.ending.winner).isdisjoint(unrated):
-            return free
-
-        contest = self.hold_contest([free.listed.pool], unrated)
-        winner = contest.ending.winner
-        ratings = contest.whole.collect_ratings(winner).values() if winner else ()
-        if winner and 2 * sum(map(_is_against, ratings)) <= len(ratings):
-            return contest
-        return replace(contest, ending=Ending("no_opinion"))
-
-    def is_blind_lead(self, contest: _Contest) -> bool:
-        """Return whether nobody knows anything about the winner, and the room still waits for its first answer."""
-        winner = contest.ending.winner
-        has_answer = any(own.is_given or own.has_responded for own in self.votes.values())
-        if (
-            winner is None
-            or has_answer
-            or not self.config.wait_for_people
-            or self._history.has_result
-            or is_closing(self._history)
-        ):
-            return False
-
-        inputs = contest.whole
-        if winner.wording or self.proposal.tasks:
-            return len(list_silent(inputs)) == inputs.present
-        ratings = [inputs.opinions.get_rating(person, *part) for person in inputs.ballots for part in winner.parts]
-        return not any(map(is_known, ratings))
-
     def list_delegating(self, contest: _Contest) -> set[str]:
         """Return who leaves the remaining ratings to their twin: by saying so, or by agreeing to the winner."""
         return {person for person, own in self.votes.items() if own.has_delegated or _agrees(own, contest)}
 
-    def list_awaited(
-        self, leader: Option | None, unrated: Mapping[Target, Sequence[str]], delegating: Collection[str]
-    ) -> list[UsefulRating]:
-        """Return the missing ratings of what would win, and of what was added after a person's vote.
-
-        A secret poll must not show what would win. Those who are `delegating` are not awaited.
-        """
-        leading = list_targets(None if self.config.is_secret else leader)
-        issues = {issue.name: issue for issue in self.proposal.issues}
-
-        awaited = []
-        for (name, id), people in unrated.items():
-            for person in people:
-                if person in delegating:
-                    continue
-                is_late = name != MEDIATED and issues[name].takes_ideas and self.votes[person].has_missed((name, id))
-                if is_late or (name, id) in leading:
-                    rows = [id] if name == MEDIATED else list(issues[name].list_ballot_rows(person, ()))
-                    awaited.append(UsefulRating(person, (name, id if id in rows else rows[0])))  # "no" has no row
-        return awaited
-
-    def build_result(self, contest: _Contest, awaited: Sequence[UsefulRating]) -> Result:
+    def build_result(self, contest: _Contest) -> Result:
         """Build the result of a contest, with who attends, what is still in doubt, and what people are asked."""
         inputs = contest.deciding
         whole = contest.whole
@@ -324,13 +267,16 @@ class _Teller:
 
         confirmations = Confirmations(whole, ending, self._submissions, self.votes, members, not_attending)
         pending = tuple(confirmations.list_pending(context))
-        guesses = self._list_decisive_guesses(contest)
-        required = confirmations.list_questions()
+        decisive = self._list_decisive(contest)
         delegating = self.list_delegating(contest)
-        questions = select_questions(whole, ending, required, [*awaited, *guesses], delegating, self._submissions)
+        awaited = self._list_awaited(contest.listed.opinions) - delegating
+        scorers = {person for person, own in self.votes.items() if own.scores}  # They rate whole options, not rows.
+        required = confirmations.list_questions()
+        unrated = awaited | (decisive - scorers)
+        questions = select_questions(whole, ending, required, unrated, delegating, self._submissions)
         blind_questions = None
         if self.config.is_secret:
-            blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
+            blind_questions = (*confirmations.list_blind_questions(), *map(ask_to_mark, sorted(awaited)))
 
         llm_failure = self._history.find_llm_failure()
         silent = list_silent(whole)
@@ -344,7 +290,7 @@ class _Teller:
             winner=winner,
             tally=_build_tally(whole, ending),
             provisional=bool(winner and (pending or llm_failure == "unavailable")),
-            is_best_guess=bool(winner and (guesses or is_blind or rests_on_disputed_veto(whole, winner))),
+            is_best_guess=bool(winner and (decisive or is_blind)),
             pending=pending,
             is_reading=any(ballot.importing for ballot in ballots),
             awaits_text=any(ballot.is_awaited for ballot in ballots),
@@ -356,37 +302,45 @@ class _Teller:
             accepted=contest.accepted if winner else None,
             not_attending=not_attending,
             missed=list_missed_times(inputs, winner) if winner else (),
-            awaited=tuple(sorted({rating.person for rating in awaited})),
+            awaited=tuple(sorted(awaited)),
             context=context,
             llm_failure=llm_failure,
         )
 
-    def _list_decisive_guesses(self, contest: _Contest) -> list[UsefulRating]:
-        """Return the twins' guesses that could change the result, which people should therefore be asked about.
+    def _list_decisive(self, contest: _Contest) -> set[str]:
+        """Return the people whose unknown ratings could change the winner, or bring one about."""
+        winner = contest.ending.winner
+        if contest.accepted or (winner and winner.wording):
+            return set()
 
-        Whoever has agreed to the winner is not asked, nor about their parts whoever has scored whole options.
+        opinions = contest.listed.opinions
+        unknowns = find_unknowns(opinions, self.votes, ignored=collect_impossible(opinions))
+        if winner is None:
+            return set(unknowns) if contest.ending.outcome in ("no_opinion", "none_acceptable") else set()
+
+        if unknowns:
+            worst_case = self._count_listed(turn_against(winner, unknowns, opinions), [contest.listed.pool])
+            rival = find_winner(worst_case).winner
+            if rival is None or rival.id != winner.id:
+                return set(unknowns)
+        return set(list_unknown_owners(winner, unknowns, opinions))
+
+    def _list_awaited(self, opinions: Opinions) -> set[str]:
+        """Return who answered before an idea was added on which their rating is unknown. The room waits for them.
+
+        A secret poll also waits for ideas that are ruled out, or it would reveal somebody's no.
         """
-        ending = contest.ending
-        challenge = contest.challenge
-        guesses: list[UsefulRating] = []
-        if challenge:
-            target = MEDIATED, challenge.option.id
-            unsure = (UsefulRating(person, target) for person in challenge.list_decisive_guesses())
-            guesses += (guess for guess in unsure if not _agrees(self.votes[guess.person], contest))
+        if not self.config.wait_for_people:
+            return set()
 
-        if contest.accepted or (ending.winner and ending.winner.wording):
-            return guesses
-        if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
-            scorers = {person for person, own in self.votes.items() if own.scores or _agrees(own, contest)}
-            useful = list_useful_ratings(contest.listed, ending.winner)
-            askable = (guess for guess in useful if guess.person not in scorers)
-            guesses += (guess for guess in askable if not self._is_confirmed(guess, contest))
-        return guesses
-
-    def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
-        """Return whether a person has seen a guess on their ballot and accepted it. Delegating is not that."""
-        has_accepted = self.votes[guess.person].has_accepted([guess.target])
-        return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
+        open_to_ideas = {issue.name for issue in self.proposal.issues if issue.takes_ideas}
+        ignored = set() if self.config.is_secret else collect_impossible(opinions)
+        awaited = set()
+        for person, targets in find_unknowns(opinions, self.votes, ignored).items():
+            ideas = [(issue, id) for issue, id in targets if issue in open_to_ideas]
+            if any(map(self.votes[person].is_new, ideas)):
+                awaited.add(person)
+        return awaited
 
 
 def _agrees(own: OwnVote, contest: _Contest) -> bool:

@@ -74,7 +74,6 @@ def _admit_rating(rating: Rating) -> Rating:
         score=rating.score,
         confidence=rating.confidence,
         basis=rating.basis,
-        has_stated_part=rating.has_stated_part,
         evidence=rating.evidence,
         unknowns=_GENERIC_UNKNOWN if rating.unknowns else (),
         veto=_admit_veto(rating.veto),

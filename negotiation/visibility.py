@@ -13,7 +13,7 @@ from statistics import fmean
 
 from negotiation.context.guests import hide_citations, hide_context
 from negotiation.debate import Contribution
-from negotiation.options.opinions import list_targets
+from negotiation.options.opinions import Target, list_targets
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
@@ -363,6 +363,23 @@ class Visibility:
             checks.add(PublicPendingCheck(kind=pending.kind, person=pending.person if is_named else None))
         return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))
 
+    def collect_ruled_out(self) -> set[Target]:
+        """Return the candidates that a veto rules out in the latest result, and whole options under the issue "".
+
+        Tasks are left out, as they would name their person. So is a time that the organiser has accepted.
+        """
+        result = self.round.result
+        if result is None or self.result is None:
+            return set()
+
+        tasks = {task.name for task in self._config.proposal.tasks}
+        ruled_out: set[Target] = set()
+        for veto in result.tally.vetoes:
+            ruled_out.update((part.issue, part.candidate) for part in veto.parts if part.issue not in tasks)
+            if not tasks:
+                ruled_out.add(("", veto.option))
+        return ruled_out - {("", result.winner.id), *result.winner.parts} if result.winner else ruled_out
+
     def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
         """Return the sorted labels of the visible vetoed candidates, and of options that are vetoed only as a whole.
 
@@ -456,7 +473,13 @@ class HandVotes:
         for option in self._visibility.options:
             if scores := self.collect_whole_scores(option):
                 rows.append(_build_row("", option.id, _label_whole(option, self._asked), scores))
-        return VoteGrid(voters=self.voters, rows=tuple(rows))
+
+        ruled_out = self._visibility.collect_ruled_out()
+        for issue in self._visibility.list_issues():  # A yes/no question's row has an ID of its own.
+            shown = issue.list_ballot_rows("", self._asked.participants)
+            ruled_out |= {(issue.name, row.id) for id, row in shown.items() if (issue.name, id) in ruled_out}
+        marked = [row.replace(ruled_out=(row.issue, row.option) in ruled_out) for row in rows]
+        return VoteGrid(voters=self.voters, rows=tuple(marked))
 
     def _collect_rows(self, issue: Issue) -> dict[tuple[str, str], dict[str, float]]:
         """Return the scores by a row's ID and label, and by person."""

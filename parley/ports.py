@@ -53,7 +53,7 @@ class Journal(Protocol):
     async def read_room(self, stream: str) -> list[StoredEvent]:
         """Return the events that a room's present state needs, oldest first.
 
-        Of a count that neither closed it nor is the latest, the counted ballots, cards and summary may be missing.
+        Of an earlier count that did not close it, the counted ballots, some questions and the summary may be missing.
         """
 
     async def head(self, stream: str) -> int:

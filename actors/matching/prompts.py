@@ -61,7 +61,8 @@ Give two options the same rating only if you cannot tell which they would pick.
 - breaks, may_break, keeps: put each constraint number in the option's `check` into exactly one of these lists.
 
 Ratings. If the question asks what to drop or avoid, a high rating means that they want it dropped or avoided. For a \
-statement or a motion, rate their agreement. For a `task`, rate their skill and willingness to do it themselves. For \
+statement or a motion, rate their agreement. For a `task`, rate their skill and willingness to do it themselves, but \
+skill first: whoever can do it and is only reluctant gets at least 2.8, because an unknown rating counts as 2.5. For \
 a gift, weigh what they know of its recipient. Rate an item of a set on its own. Leave appointments \
 and entries about free or preferred hours out of the rating, because code adds them. If they oppose the main point \
 of a written proposal, stay below 2.5 unless it meets their condition or removes their reason.

@@ -61,7 +61,7 @@ room-gain:
   needs: [polis_votes]
   rows:
     - {label: "Room gain, with nobody asked", family: "rooms: before asking", shows: "{gain:.0f}"}
-    - {label: "  after up to three ratings each", family: "rooms: after asking", shows: "{gain:.0f}"}
+    - {label: "  after those asked have voted", family: "rooms: after asking", shows: "{gain:.0f}"}
 
 entities:
   command: ner --with-model --data {data}/ner --split dev --only UNER-EWT --only WNUT-17 --limit {size}

@@ -1,6 +1,6 @@
 """Room gain: five authors of Polis comments choose among six statements by others, on which all five voted.
 
-Their twins know only their comments. Cards are answered from their votes, one person after the other.
+Their twins know only their comments. Those who are asked mark their ballots from their votes, one after the other.
 """
 
 import asyncio
@@ -17,10 +17,9 @@ from typing import NamedTuple
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
-from negotiation.cards import parse_ratings
 from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
-from negotiation.people.ballot_paper import SKIP_CARD, YES, BallotPaper
+from negotiation.people.ballot_paper import YES, BallotPaper
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory, apply_event
@@ -226,15 +225,14 @@ class _Poll:
         return _Result(winner, not (result.is_best_guess or result.provisional), self._given.total())
 
     async def answer_questions(self) -> _Result:
-        """Answer until nobody who has ratings left is asked, and close the room. Whoever has rated least goes first."""
+        """Answer until nobody is asked any more, and close the room."""
         while True:
             await self.count()
             asked = [question for question in self._history.list_open_questions() if self._can_answer(question)]
             if not asked:
                 await self._submit(CloseRequested())
                 return await self.count()
-            first = min(asked, key=lambda question: self._given[question.person])
-            await self._submit(self._answer(first))
+            await self._submit(self._answer(asked[0]))
 
     async def rate_at_random(self) -> _Result:
         """Let everybody rate three statements that a lot chooses."""
@@ -247,11 +245,11 @@ class _Poll:
         return await self.count()
 
     def _can_answer(self, question: Question) -> bool:
-        """Return whether a question is about a limit, or asks for ratings of somebody who has some left."""
-        return question.kind == "unknown" or (question.kind == "rating" and self._given[question.person] < _MAX_RATINGS)
+        """Return whether a question is about a limit, or asks somebody who has not voted to do so."""
+        return question.kind == "unknown" or (question.kind == "ballot" and not self._given[question.person])
 
     def _answer(self, question: Question) -> Submission:
-        """Answer a question from its person's real votes, and count the ratings that this uses up.
+        """Answer a question from its person's real votes, and count the ratings that this takes.
 
         A question about a limit gets a yes, because no statement is impossible for anybody.
         """
@@ -259,12 +257,8 @@ class _Poll:
             return self._paper.parse_answer(question, YES)
 
         scores = self._panel.scores[question.person]
-        left = _MAX_RATINGS - self._given[question.person]
-        ids = [part.candidate for part in question.parts if part.candidate in self._panel.texts][:left]
-        if not ids:  # the debate added them
-            return self._paper.parse_answer(question, SKIP_CARD)
-        self._given[question.person] += len(ids)
-        return parse_ratings(self._history, question, {id: scores[id] for id in ids})
+        self._given[question.person] += len(scores)
+        return self._paper.parse_vote(question.person, None, scores)
 
     async def _submit(self, submission: Submission) -> None:
         """Append a submission to the room's journal, reopening the room if necessary, and update its history."""

@@ -235,7 +235,7 @@ class PostgresJournal:
         return list(map(parse_stored_event, rows))
 
     async def read_room(self, stream: str) -> list[StoredEvent]:
-        """Return a room's events without the counted ballots, cards and summaries of superseded counts."""
+        """Return a room's events without the ballots, requests to mark them, and summaries of superseded counts."""
         return await self.query_events("room_events", stream=stream)
 
     async def is_counting(self, stream: str) -> bool:

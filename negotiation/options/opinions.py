@@ -4,7 +4,7 @@ Eligibility precedes every voting rule. A rule only compares options with each o
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 from zoneinfo import ZoneInfo
@@ -45,19 +45,11 @@ class Opinions:
 
     Args:
         now: The moment of the count. By default, when the question was asked.
-        unrated: What cannot win because too few have rated it.
     """
 
-    def __init__(
-        self,
-        proposal: RoomQuestion,
-        ballots: Mapping[str, Ballot],
-        now: datetime | None = None,
-        unrated: Collection[Target] = (),
-    ) -> None:
+    def __init__(self, proposal: RoomQuestion, ballots: Mapping[str, Ballot], now: datetime | None = None) -> None:
         self.proposal = proposal
         self.ballots = ballots
-        self.unrated = unrated
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(ballots))
 
@@ -163,14 +155,12 @@ class Eligibility:
 
 
 def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> IneligibleReason | None:
-    """Return why a candidate cannot win, or None: it is past, too few rated it, or most refuse it.
+    """Return why a candidate cannot win, or None: it is past, or most refuse it.
 
     Losing to "none of these" counts as refused. Others cannot refuse a task for somebody, nor refuse a "no".
     """
     if _has_passed(issue, candidate, None, opinions):
         return "past"
-    if (issue.name, candidate.id) in opinions.unrated:
-        return "unrated"
     if issue.subject_kind == "task" or issue.declines(candidate):
         return None
 

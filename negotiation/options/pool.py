@@ -314,7 +314,7 @@ def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
     rests = [make_option(())]
     if proposal.shared_issues:
         shared = proposal.with_issues(proposal.shared_issues)
-        rests = _compose(Opinions(shared, opinions.ballots, opinions.now, opinions.unrated))
+        rests = _compose(Opinions(shared, opinions.ballots, opinions.now))
 
     splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, _MAX_COMPOSED // max(1, len(rests))), earlier)
     place = {issue.name: index for index, issue in enumerate(proposal.issues)}

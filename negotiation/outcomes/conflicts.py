@@ -213,10 +213,10 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
 
 
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
-    """Return when a person last voted, other than on a card, or else when the question was asked."""
+    """Return when a person last voted, or else when the question was asked."""
     for stored in reversed(history.submissions):
         vote = stored.event.submission
-        if vote.person == person and isinstance(vote, Vote) and not vote.card:  # a card settles no limit
+        if vote.person == person and isinstance(vote, Vote):
             return stored.occurred_at
     return history.get_config().proposal.asked_at
 

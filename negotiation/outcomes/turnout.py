@@ -1,16 +1,11 @@
-"""Who has answered a room, how many it expects, and what too few have rated."""
+"""Who has answered a room, and how many it expects."""
 
 from collections.abc import Collection, Mapping
 
-from negotiation.options.opinions import Target
-from negotiation.outcomes.mediated import is_known
 from negotiation.outcomes.responses import judge_response
-from negotiation.outcomes.winner import TallyInput
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
 from parley.identity import is_sample
-from parley.issues import Issue
-from parley.options import MEDIATED, Candidate
 from parley.rooms.outcomes import Turnout
 from parley.rooms.results import Result
 from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
@@ -65,54 +60,6 @@ def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[s
             if any(own.favours((part.issue, part.candidate)) for part in question.parts):
                 return True
     return False
-
-
-def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
-    """Return the unvetoed candidates and proposal that most who answered have not rated, each with those people.
-
-    Here, a twin that knows all that the organiser listed counts too, and an agreement only for its own option.
-    A task is rated only by whoever would do it.
-    """
-    raters: dict[Target, set[str]] = {}
-    for issue in inputs.proposal.shared_issues:
-        for candidate in issue.without_mediated().candidates:
-            if candidate.is_choice and not inputs.opinions.list_vetoers(issue, candidate.id):
-                alike = [candidate] if issue.judges_candidates else issue.candidates
-                people = {person for other in alike for person in _list_raters(inputs, issue, other, votes)}
-                raters[issue.name, candidate.id] = people
-
-    for option in inputs.options:
-        if option.wording and option.id in inputs.viable:
-            ratings = inputs.collect_ratings(option)
-            raters[MEDIATED, option.id] = {person for person, rating in ratings.items() if is_known(rating)}
-
-    listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
-    knowing = set[str]().union(*raters.values()).intersection(*listed)
-    answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
-
-    unrated = {}
-    for target, people in raters.items():
-        agreeing = inputs.opinions.get_agreeing(*target)
-        missing = answered - people - agreeing
-        if 2 * len(missing) > len(answered | agreeing):
-            unrated[target] = sorted(missing)
-    return unrated
-
-
-def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: Mapping[str, OwnVote]) -> list[str]:
-    """Return the voters who have rated a candidate, in person or through a twin that knows.
-
-    Choosing a favourite rates its rivals, but only those that were on the ballot.
-    """
-    target = (issue.name, candidate.id)
-    raters = []
-    for person in inputs.opinions.voters:
-        own = votes[person]
-        rating = inputs.opinions.get_rating(person, *target)
-        is_assumed = not (rating.is_own or rating.is_clear) and own.has_missed(target)
-        if (is_known(rating) and not is_assumed) or target in own.vote:
-            raters.append(person)
-    return raters
 
 
 def _list_departed(history: RoomHistory, record: CountState) -> set[str]:

@@ -1,6 +1,6 @@
 """A ballot for people: one row per candidate, each answered with yes, if need be, or no."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Literal
 
 from pydantic import Field
@@ -27,10 +27,6 @@ ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0,
 _DEFAULT_DAYS = 14
 _MAX_DAYS = 31
 IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
-PUBLIC_VETO = (
-    "Others see that “No”, and may guess at a limit. "
-    "To stay unnamed, leave it blank: if it would win, a private question follows."
-)
 CLEAR_YES = 3.5
 """From this score, an answer is a yes rather than an "if need be"."""
 
@@ -42,6 +38,7 @@ class BallotRow(Value):
     answer: BallotAnswer | None = Field(description="What the person answered.")
     suggested: BallotAnswer | None = Field(description="What their twin would answer, if it knows.")
     in_doubt: bool = Field(default=False, description=IN_DOUBT)
+    ruled_out: bool = Field(default=False, description="It is not possible for somebody, so it cannot win.")
 
     @property
     def is_blank(self) -> bool:
@@ -86,8 +83,10 @@ class BallotForm:
         self._open = {issue.name for issue in self._asked.open_issues}
         self.issues = list_ballot_issues(asked, filled)
 
-    def list_sections(self, marks: Sequence[Mark], ratings: Ratings) -> list[BallotSection]:
-        """Return the form, filled in with the person's last vote and their twin's suggestions."""
+    def list_sections(
+        self, marks: Sequence[Mark], ratings: Ratings, ruled_out: Collection[tuple[str, str]] = ()
+    ) -> list[BallotSection]:
+        """Return the form, filled in with the person's last vote, their twin's suggestions, and what is out."""
         own = {mark.target: find_answer(mark.score) for mark in marks}
         sections = []
         for issue in self.issues:
@@ -95,8 +94,14 @@ class BallotForm:
             for id, shown in self._list_rows(issue).items():
                 answer = own.get((issue.name, id))
                 rating = ratings.get((issue.name, id))
-                suggested = _suggest(rating, issue.is_time(shown))
-                rows.append(BallotRow(option=shown, answer=answer, suggested=suggested, in_doubt=_is_in_doubt(rating)))
+                row = BallotRow(
+                    option=shown,
+                    answer=answer,
+                    suggested=_suggest(rating, issue.is_time(shown)),
+                    in_doubt=_is_in_doubt(rating),
+                    ruled_out=(issue.name, id) in ruled_out,
+                )
+                rows.append(row)
 
             accepts_ideas = self._accepts_ideas(issue)
             section = BallotSection(issue=issue.name, kind=issue.kind, rows=tuple(rows), accepts_ideas=accepts_ideas)

@@ -12,7 +12,7 @@ from parley.rooms.submissions import BallotAccepted, CandidateAnswer, Mark, Subm
 
 YES = "yes"
 NO = "no"
-SKIP_CARD = "skip"
+LEAVE_TO_TWIN = "leave it to my twin"
 SKIP = "go ahead without me"
 """The answer for items that may be there although the person cannot have them."""
 
@@ -60,7 +60,7 @@ class BallotPaper:
         person = question.person
         id = question.id
         match question.kind:
-            case "rating":
+            case "ballot":
                 return BallotAccepted(person=person, question=id)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))

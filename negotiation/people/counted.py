@@ -276,10 +276,7 @@ def _pass_over(rating: Rating) -> Rating:
 
 
 def _keep_veto(rating: Rating) -> Rating:
-    """Return a vetoed rating as it is, and make any other neutral.
-
-    The count does not estimate a neutral score, as it would an unknown one.
-    """
+    """Return a vetoed rating as it is, and make any other neutral, which is not unknown."""
     if rating.veto:
         return rating
     return Rating(option=rating.option, score=NO_OPINION, confidence=EVEN_ODDS, avoidable_veto=rating.avoidable_veto)
@@ -313,8 +310,6 @@ class _Combiner:
         rating = self._rate_parts(option)
         if option.wording:
             rating = self._add_wording(rating, option)
-        elif self._has_tasks:  # the workload is no guess
-            rating = rating.replace(has_stated_part=True)
 
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)

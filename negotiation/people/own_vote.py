@@ -7,7 +7,7 @@ the person's limits answers the question whether it is possible for them, and so
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from negotiation.options.opinions import Target, list_targets
+from negotiation.options.opinions import Target
 from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
 from parley.issues import Issue
@@ -131,7 +131,7 @@ class OwnVote:
     def passes_over(self, issue: Issue, candidate: Candidate) -> bool:
         """Return whether the person chose a rival of the candidate, or a proposal of the mediator that lacks it."""
         target = issue.name, candidate.id
-        if issue.picks_several or target in self.marks:
+        if issue.picks_several or target in self.marks or self.has_missed(target):
             return False
 
         chosen = [own.mark for own in self.marks.values() if own.mark.says == "chosen"]
@@ -151,6 +151,12 @@ class OwnVote:
         """Return whether the person has said "Looks right" to a ballot that showed all of these."""
         id = self._acceptance
         return id is not None and all(self._log.was_shown(id, target, self._version) for target in targets)
+
+    def is_new(self, target: Target) -> bool:
+        """Return whether this came onto the ballot after the person voted or said "Looks right"."""
+        if self.has_accepted([target]):
+            return False
+        return self.has_missed(target) if self.has_voted else self._acceptance is not None
 
     def find_agreement(self, option: Option) -> str | None:
         """Return the journal ID of the person's agreement to this very result, or None."""
@@ -183,8 +189,6 @@ class OwnVote:
                     option = self._log.agreed[id]
                     if option.with_listed_ids().parts.isdisjoint(self._compare_since(id).removed):
                         self.agreements[id] = option
-                case Vote(card=str(), marks=marks):
-                    self._end_agreements({mark.target for mark in marks if not mark.is_in_favour})
                 case Vote():
                     self.agreements = {}
                 case BallotAccepted(question="", is_delegated=False):
@@ -196,12 +200,6 @@ class OwnVote:
                     self._acceptance = None
                     self.has_delegated = False
                     self.has_responded = False
-
-    def _end_agreements(self, disliked: set[Target]) -> None:
-        """End the agreements to options that have any of these parts."""
-        for id, option in list(self.agreements.items()):
-            if disliked & list_targets(option):
-                del self.agreements[id]
 
     def _read(self, submissions: Submissions) -> list[OwnMark]:
         """Replay the person's votes and answers, and return the marks that nothing has replaced, oldest first.
@@ -217,8 +215,6 @@ class OwnVote:
                 standing = self._drop_implied(standing, id, submission)
 
             match submission:
-                case Vote(card=str()):
-                    standing += self._follow_marks(id, submission)
                 case Vote():
                     new = list(self._follow_marks(id, submission))
                     marked = {own.mark.target for own in new}
@@ -282,7 +278,7 @@ class OwnVote:
         for mark in (*implied, *submission.marks):
             is_implied = mark in implied and mark not in submission.marks
             if mark.target not in diff.removed:
-                yield OwnMark(mark, id, question, self._find_consent(id, submission, mark), is_implied=is_implied)
+                yield OwnMark(mark, id, question, self._find_consent(id, mark), is_implied=is_implied)
             if mark.target in diff.before and self._is_veto(mark, diff.before[mark.target]):
                 if mark.target in diff.removed:
                     self.removed_vetoes[diff.identify(mark.target)] = diff.before[mark.target], id
@@ -312,10 +308,8 @@ class OwnVote:
         changed = {*targets, *map(self._compare_since(id).identify, targets)}
         return [own for own in standing if not own.is_implied or changed.isdisjoint((own.mark.target, own.origin))]
 
-    def _find_consent(self, id: str, submission: Vote | CandidateAnswer, mark: Mark) -> Consent:
+    def _find_consent(self, id: str, mark: Mark) -> Consent:
         """Return the limits despite which a mark accepts its candidate."""
-        if mark.is_in_favour and isinstance(submission, Vote) and submission.card:
-            return Consent(doubts=frozenset(mark.evidence))
         if mark.is_in_favour:
             return self._log.find_vote_consent(id, mark.target)
         if mark.says == "fine":

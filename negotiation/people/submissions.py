@@ -77,8 +77,6 @@ class Submissions(Mapping[str, Submission]):
         for submission in self._by_id.values():
             if isinstance(submission, RoomAnswer):
                 answered[submission.question] = submission.person
-            elif isinstance(submission, Vote) and submission.card:
-                answered[submission.card] = submission.person
             elif isinstance(submission, Left) or (isinstance(submission, Removed) and submission.discards_vetoes):
                 answered = {id: person for id, person in answered.items() if person != submission.person}
         return set(answered)

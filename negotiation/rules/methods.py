@@ -1,134 +1,32 @@
 """Voting rules: STAR, Schulze, approval, plurality and Borda.
 
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
-A guess is a fraction of a vote: the less sure it is, the smaller.
-
-Guesses follow a one-way random effects model. A person's real score is the guess plus a normal error. A part of that
-error belongs to the option, and is the same for all twins, so equal guesses do not confirm each other (Gelman and Hill,
-"Data Analysis Using Regression and Multilevel/Hierarchical Models", 2007, chapter 12).
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, product
-from math import sqrt
 from random import Random
 
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.options import EVEN_ODDS, NO_OPINION
-from parley.profile.estimates import MIN_FIRM_CONFIDENCE
-from parley.rooms.ballots import CountedBallot, Rating
-from parley.rooms.submissions import MAX_SCORE
+from parley.rooms.ballots import CountedBallot
 
 FloatArray = NDArray[np.float64]
 
 APPROVAL_THRESHOLD = 3.0
 """The score from which a person approves of an option."""
 
-_MAX_SPREAD = 2.0
-"""The standard deviation, in points, of a score about which nothing is known. Votes on Polis have 2.1."""
-
-_PARTLY_STATED_SPREAD = 0.1
-"""Options that share parts share their errors. At this spread, a stated difference between two is a whole vote,
-and a faint guess is not."""
-
-_SHARED_VARIANCE = 0.3
-"""The part of an error's variance that all twins share. On Polis, it is 0.2 before any bias of a matcher."""
-
-_LOGISTIC_SCALE = 1.702  # makes the logistic function match the normal distribution to within 0.01
-
-
-@dataclass(frozen=True)
-class Beliefs:
-    """What a room expects people's scores to be. It is never shown as anybody's score.
-
-    Attributes:
-        scores: From 0 to 5, with shape (people, options).
-        spreads: Their standard deviations, in the same shape. 0 for what a person stated.
-        reliability: How much of the shared error the stated scores have removed, from 0 to 1. Shape (options,).
-    """
-
-    scores: FloatArray
-    spreads: FloatArray
-    reliability: FloatArray
-
-    def draw_scores(self, count: int, rng: np.random.Generator) -> FloatArray:
-        """Return plausible real scores, with shape (count, people, options)."""
-        people, options = self.scores.shape
-        shared = rng.standard_normal((count, 1, options)) * np.sqrt(_SHARED_VARIANCE * (1 - self.reliability))
-        own = rng.standard_normal((count, people, options)) * sqrt(1 - _SHARED_VARIANCE)
-        return np.clip(self.scores + self.spreads * (shared + own), 0, MAX_SCORE)
-
-
-def form_beliefs(ratings: Sequence[Sequence[Rating]], options: int) -> Beliefs:
-    """Move the guesses about each option towards what people stated about it, by partial pooling.
-
-    Stated scores stay as they are. A guess moves further the less sure it is, and the more people stated a score.
-
-    Args:
-        ratings: One row for each person.
-        options: The length of a row.
-    """
-    cells = []
-    for row in ratings:
-        cells += [(rating.score, measure_spread(rating), rating.is_opinion) for rating in row]
-    scores, spreads, opinions = np.array(cells, dtype=np.float64).T.reshape(3, len(ratings), options)
-
-    is_guessed = spreads > _PARTLY_STATED_SPREAD
-    is_stated = (spreads == 0) & (opinions > 0)
-    stated = is_stated.sum(axis=0)
-    reliability = stated / (stated + (1 - _SHARED_VARIANCE) / _SHARED_VARIANCE)
-    shared_error = reliability * (_average(scores, is_stated) - _average(scores, is_guessed))
-    pooled = scores + shared_error * is_guessed * spreads / _MAX_SPREAD
-    return Beliefs(np.clip(pooled, 0, MAX_SCORE), spreads, reliability)
-
-
-def expect_sign(leads: FloatArray, spreads: FloatArray) -> FloatArray:
-    """Return the chance that each lead is really positive, minus the chance that it is negative.
-
-    Args:
-        leads: Differences in points.
-        spreads: Their standard deviations, in the same shape. Where one is 0, the result is -1, 0 or 1.
-    """
-    signs = np.sign(leads).astype(np.float64)
-    is_guessed = spreads > 0
-    signs[is_guessed] = np.tanh(_LOGISTIC_SCALE / 2 * leads[is_guessed] / spreads[is_guessed])
-    return signs
-
-
-def measure_spread(rating: Rating) -> float:
-    """Return the standard deviation of a rating's score, in points: 0 if it is stated or vetoed.
-
-    For a guess it is 2 at even odds, and falls with its `confidence` as that of a biased coin does.
-    """
-    if rating.basis == "stated" or rating.veto:
-        return 0.0
-    if rating.has_stated_part:
-        return _PARTLY_STATED_SPREAD
-    confidence = max(EVEN_ODDS, rating.confidence)
-    return _MAX_SPREAD * 2 * sqrt(confidence * (1 - confidence))
-
-
-def _average(scores: FloatArray, selected: NDArray[np.bool_]) -> FloatArray:
-    """Return the mean of the selected scores in each column, or 2.5 if there are none."""
-    return NO_OPINION + ((scores - NO_OPINION) * selected).sum(axis=0) / np.maximum(1, selected.sum(axis=0))
-
 
 @dataclass(frozen=True)
 class BallotMatrix:
-    """Ballots as arrays of shape (people, options): `scores` from 0 to 5, and `spreads`. IDs are sorted.
-
-    `spreads` are the standard deviations of guessed scores, and 0 for stated ones. They are infinite for a person
-    about whom nothing is known, who so adds to the totals but casts no vote.
-    """
+    """Ballots as they were cast: `scores` from 0 to 5, with shape (people, options). IDs are sorted."""
 
     people: tuple[str, ...]
     options: tuple[str, ...]
     scores: FloatArray
-    spreads: FloatArray
 
     @cached_property
     def totals(self) -> FloatArray:
@@ -141,20 +39,8 @@ class BallotMatrix:
         return (self.scores.round(9) == 5).sum(axis=0).astype(np.float64)
 
     @cached_property
-    def preferences(self) -> FloatArray:
-        """`preferences[person, a, b]` is their vote for option a over option b, from 0 to 1 in tenths.
-
-        It is whole from a chance of 75 %. Otherwise one slight stated preference would beat any strong, likely one.
-        """
-        leads = self.scores[:, :, None] - self.scores[:, None, :]
-        spreads = np.hypot(self.spreads[:, :, None], self.spreads[:, None, :])
-        return (2 * expect_sign(leads, spreads)).clip(0, 1).round(1)
-
-    @cached_property
     def pairwise(self) -> FloatArray:
-        """`pairwise[a, b]` is the number of votes for option a over option b."""
-        if self.spreads.any():
-            return self.preferences.sum(axis=0).round(9)
+        """`pairwise[a, b]` is the number of people who score option a above option b."""
         return (self.scores[:, :, None] > self.scores[:, None, :]).sum(axis=0).astype(np.float64)
 
 
@@ -193,37 +79,23 @@ class TieBreaker:
 def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> BallotMatrix:
     """Build the matrix for those option IDs that no ballot vetoes.
 
-    Faint guesses move towards what others stated. A confident one counts as it was cast, so a minority keeps its votes.
-
     Raises:
         ValueError: A ballot has no rating on one of them.
     """
     people = sorted(ballots, key=lambda ballot: ballot.person)
     vetoed = {rating.option for ballot in people for rating in ballot.ratings if rating.veto is not None}
     feasible = sorted(set(options) - vetoed)
-    ratings = [_read_row(ballot, feasible) for ballot in people]
-
-    beliefs = form_beliefs(ratings, len(feasible))
-    scores = beliefs.scores.copy()
-    spreads = beliefs.spreads.copy()
-    for person, row in enumerate(ratings):
-        for column, rating in enumerate(row):
-            if rating.basis == "inferred" and rating.confidence >= MIN_FIRM_CONFIDENCE:
-                scores[person, column] = rating.score
-        if all(rating.basis == "unknown" and not rating.has_stated_part for rating in row):
-            spreads[person] = np.inf
-
+    rows = [_read_row(ballot, feasible) for ballot in people]
     return BallotMatrix(
         people=tuple(ballot.person for ballot in people),
         options=tuple(feasible),
-        scores=scores,
-        spreads=spreads,
+        scores=np.array(rows, dtype=np.float64).reshape(len(people), len(feasible)),
     )
 
 
-def _read_row(ballot: CountedBallot, options: Sequence[str]) -> list[Rating]:
-    """Return a ballot's ratings in the order of these option IDs. Raises ValueError if one is missing."""
-    given = {rating.option: rating for rating in ballot.ratings}
+def _read_row(ballot: CountedBallot, options: Sequence[str]) -> list[float]:
+    """Return a ballot's scores in the order of these option IDs. Raises ValueError if one is missing."""
+    given = {rating.option: rating.score for rating in ballot.ratings}
     if missing := [option for option in options if option not in given]:
         raise ValueError(f"the ballot of {ballot.person} has no rating on {missing[0]}")
     return [given[option] for option in options]
@@ -299,9 +171,8 @@ def _find_strongest_paths(leads: FloatArray) -> FloatArray:
 
 
 def tally_approval(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """Select the option with the most approvals, where a score of 3 or more approves. A guess adds its chance."""
-    chances = (1 + expect_sign(matrix.scores - APPROVAL_THRESHOLD, matrix.spreads)) / 2
-    approvals = np.where(matrix.spreads > 0, chances, matrix.scores >= APPROVAL_THRESHOLD).sum(axis=0)
+    """Select the option with the most approvals, where a score of 3 or more approves."""
+    approvals = (matrix.scores >= APPROVAL_THRESHOLD).sum(axis=0).astype(np.float64)
     return select_highest(matrix, approvals, tie_breaker)
 
 
@@ -309,8 +180,6 @@ def tally_plurality(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult
     """Select the option with the most first choices. A voter with several favourites splits one vote equally."""
     favourites = matrix.scores == matrix.scores.max(axis=1, keepdims=True)
     votes = favourites / favourites.sum(axis=1, keepdims=True)
-    if matrix.spreads.any():
-        votes *= matrix.preferences.max(axis=2)
     return select_highest(matrix, votes.sum(axis=0), tie_breaker)
 
 

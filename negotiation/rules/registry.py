@@ -136,7 +136,7 @@ def _tally_plugin(path: str, function: VotingRule, matrix: BallotMatrix, tie_bre
 
     The plugin gets a copy, so that changing the arrays in place cannot alter the tally.
     """
-    copy = replace(matrix, scores=matrix.scores.copy(), spreads=matrix.spreads.copy())
+    copy = replace(matrix, scores=matrix.scores.copy())
     try:
         values = np.asarray(function(copy))
     except Exception as cause:

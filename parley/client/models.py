@@ -178,6 +178,8 @@ class BallotRow(Model):
     """What their twin would answer, if it knows."""
     in_doubt: bool = False
     """It may conflict with one of their hard limits, so `no` is a veto."""
+    ruled_out: bool = False
+    """It is not possible for somebody, so it cannot win."""
 
 
 class BallotSection(Model):
@@ -849,7 +851,10 @@ class GridCell(Model):
 
 
 class GridRow(Model):
-    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole."""
+    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole.
+
+    If it is `ruled_out`, it is not possible for somebody, who is not named.
+    """
 
     issue: str
     option: str
@@ -858,6 +863,7 @@ class GridRow(Model):
     yes: int
     if_need_be: int
     no: int
+    ruled_out: bool
 
 
 class Health(Model):
@@ -1689,7 +1695,7 @@ class ProjectMessage(Model):
     author: str
     voice: Literal["person", "twin", "planner"]
     label: str
-    kind: Literal["comment", "position", "reply"]
+    kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
     text: str
     replies_to: str | None
     is_yours: bool
@@ -1857,7 +1863,7 @@ class PublicIneligible(Model):
     issue: str
     id: str
     label: str
-    reason: Literal["past", "refused", "unrated"]
+    reason: Literal["past", "refused"]
 
 
 class PublicMember(Model):
@@ -1882,7 +1888,7 @@ class PublicMessage(Model):
     author: str
     voice: Literal["person", "twin", "planner"]
     label: str
-    kind: Literal["comment", "position", "reply"]
+    kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
     text: str
     replies_to: str | None
     is_yours: bool

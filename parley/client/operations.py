@@ -146,14 +146,7 @@ class Operations:
         """Create a person, or update their name, aliases and time zone."""
 
     @operation("POST", "/people/{uid}/answers")
-    def answer_question(
-        self,
-        uid: str,
-        *,
-        question: str,
-        answer: str = NOT_GIVEN,
-        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
-    ) -> models.SubmissionOut:
+    def answer_question(self, uid: str, *, question: str, answer: str) -> models.SubmissionOut:
         """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
         Whether a result replaces a decision can be changed too. Any participant of a closed room may answer

@@ -12,8 +12,6 @@ MAX_REASONS = 4
 MIN_CLEAR_CONFIDENCE = 0.65
 """The confidence from which an inferred score is more than a faint guess."""
 
-MIN_FIRM_CONFIDENCE = 0.75
-"""The confidence from which other people's votes cannot turn an inferred score."""
 
 Basis = Literal["stated", "inferred", "unknown"]
 """What a score rests on: what the person said about this very thing, other evidence about them, or none."""

@@ -50,7 +50,6 @@ class BaseRating(Value):
         score: From 0 to 5, where 2.5 means no opinion.
         confidence: The probability that the person's own score is on the same side of 2.5. Knowing nothing is 0.5.
         basis: What the score rests on.
-        has_stated_part: It is about a whole option, and at least one part of that is stated.
         evidence: The journal IDs behind the score.
         unknowns: What the twin would have to ask its person.
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
@@ -64,7 +63,6 @@ class BaseRating(Value):
     score: float = Field(ge=0, le=5)
     confidence: float = Field(ge=0, le=1)
     basis: Basis = "stated"
-    has_stated_part: bool = False
     evidence: tuple[str, ...] = ()
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
@@ -104,6 +102,11 @@ class BaseRating(Value):
     def add_unknown_limits(self, ids: Iterable[str]) -> Self:
         """Return a copy in which these limits are unknown too."""
         return self.replace(unknown_limits=tuple(sorted({*self.unknown_limits, *ids})))
+
+    @property
+    def is_unknown(self) -> bool:
+        """Whether nothing that is known about the person bears on it. A poll then counts it as 2.5."""
+        return self.basis == "unknown" and self.veto is None
 
     @property
     def is_opinion(self) -> bool:
@@ -156,7 +159,6 @@ class BaseRating(Value):
             score=score,
             confidence=confidence,
             basis=basis,
-            has_stated_part=any(part.basis == "stated" or part.has_stated_part for part in parts),
             evidence=tuple(dict.fromkeys(id for part in ranked for id in part.evidence)),
             unknowns=tuple(dict.fromkeys(unknown for part in ranked for unknown in part.unknowns)),
             veto=veto,

@@ -67,14 +67,14 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "rating", "opinion", "unknown", "conflict", "seat", "supersession", "attendance",
+    "ballot", "opinion", "unknown", "conflict", "seat", "supersession", "attendance",
     "speaker", "replacement", "release", "limits", "unread", "aside", "changes",
 ]  # fmt: skip
 """A room's count asks the first three. `serving/api/questions.py` adds the others."""
 
 
 class QuestionPart(Value):
-    """A candidate that a person is asked to confirm or to rate. Without an `issue`, it is the mediator's proposal.
+    """A candidate that a person is asked to confirm. Without an `issue`, it is the mediator's proposal.
 
     `evidence` holds limit IDs, or a `PendingReason`.
     """
@@ -88,7 +88,7 @@ class QuestionPart(Value):
 class Question(Value):
     """Whatever waits for a person. It takes one of its `answers`, or their own words if an `opinion` has none.
 
-    `rating`: a card, on which they rate up to three `parts`, or which they skip.
+    `ballot`: they are asked to mark their ballot in the `room`. Its only answer leaves that to their twin.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
     `changes`: to which of `parts` they agree. It also takes their numbers, such as `1, 3`.
@@ -144,8 +144,8 @@ class Member(Value):
     vetoed_by: tuple[PersonId, ...] = ()
 
 
-IneligibleReason = Literal["past", "refused", "unrated"]
-"""Its time has passed, most people refuse it, or the room waits for people and most who answered have not rated it."""
+IneligibleReason = Literal["past", "refused"]
+"""Its time has passed, or most people refuse it."""
 
 
 class Ineligible(Value):

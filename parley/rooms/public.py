@@ -182,7 +182,10 @@ class GridCell(Public):
 
 
 class GridRow(Public):
-    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole."""
+    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole.
+
+    If it is `ruled_out`, it is not possible for somebody, who is not named.
+    """
 
     issue: str
     option: str
@@ -191,6 +194,7 @@ class GridRow(Public):
     yes: int
     if_need_be: int
     no: int
+    ruled_out: bool = False
 
 
 class VoteGrid(Public):

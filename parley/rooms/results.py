@@ -70,7 +70,7 @@ class Result(Value):
     Attributes:
         turnout: Set if the room waits for people.
         provisional: The winner may be impossible for somebody who has not confirmed it, or the LLM was unavailable.
-        is_best_guess: Plausible errors in the twins' guesses would change the winner.
+        is_best_guess: Unknown ratings could change the winner.
         pending: Why the result is provisional or incomplete.
         blind_questions: In a secret poll, those to ask while it is open. They do not depend on other people's votes.
         members: The result for each item of a `subset` issue.
@@ -79,7 +79,7 @@ class Result(Value):
         accepted: Set if the winner is such an option.
         not_attending: Who vetoed the winner or refused its time, and is therefore not booked.
         missed: The same for each of its times, since somebody may miss only one of several meetings.
-        awaited: Who has answered, but has yet to rate an option that cannot win without them.
+        awaited: Who has answered, but has yet to rate an idea that was added since.
         llm_failure: Why the count lacks an answer of the LLM.
         is_reading: A twin was still reading its person's text.
         awaits_text: Some of that is a message or a few files, and not a long history.

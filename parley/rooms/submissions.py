@@ -43,21 +43,19 @@ class Mark(Value):
 
 
 class Vote(Value):
-    """A person's own vote. It replaces their earlier one, unless it answers a card.
+    """A person's own vote. It replaces their earlier one.
 
     Attributes:
         scores: From 0 to 5, for whole options, by ID.
         proposed: New candidates, by issue name.
         version: How often the issues had been edited when it was cast. None: it is about the latest ones.
         is_delayed: It waited for a seat. It ends no veto, because the twin may have learned of one meanwhile.
-        card: The ID of the card that it answers. It then adds to their vote, and settles only the card's doubts.
     """
 
     kind: Literal["vote"] = "vote"
     person: str
     version: int | None = None
     is_delayed: bool = False
-    card: str | None = None
     marks: tuple[Mark, ...] = ()
     scores: Mapping[str, float] = Field(default_factory=dict)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
@@ -98,8 +96,8 @@ class BallotAccepted(RoomAnswer):
     "Looks right" holds for the options that the ballot showed, and "Leave it to my twin" for whatever leads.
 
     Attributes:
-        question: The ID of the card that they skipped, if any. That too leaves it to their twin.
-        is_delegated: They said "Leave it to my twin", and so get no further card in this room.
+        question: The ID of the request to mark their ballot that they declined, if any. That leaves it to their twin.
+        is_delegated: They said "Leave it to my twin", and so are not asked to mark their ballot.
     """
 
     about: Literal["ballot"] = "ballot"

@@ -82,7 +82,6 @@ class Standing(Value):
     participants: tuple[str, ...]
     removed: tuple[str, ...]
     options: tuple[str, ...]
-    ballot_notice: str
 
     outcome: Outcome | None
     provisional: bool

@@ -15,10 +15,11 @@ from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
 from parley.issues.request import IssueRequest, OptionRequest
+from parley.options import NO_OPINION
+from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Question
 from parley.rooms.question import format_option
 from parley.rooms.submissions import CloseRequested, Reopened
-from scenarios.library.advice import get_score
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
@@ -270,5 +271,10 @@ def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]
     ratings: dict[str, dict[str, float | None]] = {}
     for person, ballot in history.current.counted.items():
         name = question.get_name(person)
-        ratings[name] = {labels[rating.option]: get_score(rating) for rating in ballot.ratings}
+        ratings[name] = {labels[rating.option]: _get_counted_score(rating) for rating in ballot.ratings}
     return ratings
+
+
+def _get_counted_score(rating: Rating) -> float | None:
+    """Return the score that was counted, or None for an unknown 2.5. A heavy workload lowers even an unknown one."""
+    return None if rating.is_unknown and rating.score == NO_OPINION else rating.score

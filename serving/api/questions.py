@@ -150,19 +150,14 @@ def _place(question: Question, room: ListedRoom) -> Question:
 async def _add_quotes(question: Question, room: ListedRoom, services: Services) -> Question:
     """Return a count's question as its person sees it: marked with its room, and quoting the entries behind it.
 
-    The room never holds these quotes. A card also says who will see the vote, and a question about old limits what the
-    answer does to them.
+    The room never holds these quotes. A question about old limits also says what the answer does to them.
     """
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
     evidence = await load_evidence(services.adapters, question.person, sorted(ids)) if ids else []
     quotes = " and ".join(dict.fromkeys(f"“{shorten(cited.quote, 200, placeholder='…')}”" for cited in evidence))
 
     text = question.text
-    if question.kind == "rating":
-        if quotes:
-            text += f" Accept only what is possible for you, with {quotes} in mind."
-        text += f" {room.summary.ballot_notice}"
-    elif quotes:
+    if quotes:
         text += f" Please check it against {quotes}"
         if await find_stale_limits(question, services):
             text += f" {STALE_NOTICE}"

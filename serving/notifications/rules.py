@@ -128,16 +128,12 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
 
     A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
-    All cards of a person count as one question. Whoever has voted or agreed, or is `told` what leads, is not called
-    back for one.
+    Whoever has voted or agreed, or is `told` what leads, is not called back to mark their ballot.
     """
     config = history.get_config()
     first_asked: dict[str, int] = {}
-    first_card: dict[str, int] = {}
     for stored in select(events, ResultReached):
         for question in stored.event.result.questions:
-            if question.kind == "rating":
-                first_asked[question.id] = first_card.setdefault(question.person, stored.version)
             first_asked.setdefault(question.id, stored.version)
 
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
@@ -146,7 +142,7 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
     latest = {
         question.person: first_asked[question.id]
         for question in history.list_open_questions()
-        if question.kind != "rating" or question.person not in spared
+        if question.kind != "ballot" or question.person not in spared
     }
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))

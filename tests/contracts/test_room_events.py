@@ -45,5 +45,5 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
 
     assert [event.ballot.person for event in select_events(brief, BallotCounted)].count("ana") == 2
     full, cut = ([x for x in select_events(events, ResultReached) if not x.closed_by] for events in (whole, brief))
-    assert any(question.kind == "rating" for count in full for question in count.result.questions) != is_secret
+    assert any(question.kind == "ballot" for count in full for question in count.result.questions) != is_secret
     assert not any(count.summary or count.result.questions for count in cut)

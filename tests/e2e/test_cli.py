@@ -49,7 +49,7 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
     parley("chat cli-ben 'I love Thai food.'")
     provisional = parley(f"decide Dinner? --option satay --option 'Thai food' {group}")
     assert provisional.startswith("Provisional: Thai food.\n")
-    assert "Open points\n- Some details are still to be confirmed" in provisional
+    assert "Open points\n- It may conflict with somebody's hard limit, which they have yet to confirm" in provisional
     assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")
 

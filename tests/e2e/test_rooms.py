@@ -161,8 +161,8 @@ def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cas
     result = state["result"]
     assert (result["outcome"], result["winner"]) == ("no_opinion", None)
     for person in people:
-        [card] = client.http.get(f"/people/{person}/questions", params={"room": state["room_id"]}).json()
-        assert card["kind"] == "rating"
+        [request] = client.http.get(f"/people/{person}/questions", params={"room": state["room_id"]}).json()
+        assert request["kind"] == "ballot"
 
 
 def test_mentions_in_others_files_create_no_preferences(client: ApiClient, cast: dict[str, str]) -> None:

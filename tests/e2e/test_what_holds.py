@@ -81,7 +81,7 @@ class Team:
 
     def count_questions(self, room: Json) -> int:
         asked = self.client.api.list_questions(self.ana, room=room["room_id"])
-        return sum(question.kind in ("rating", "opinion", "unknown") for question in asked)
+        return sum(question.kind in ("ballot", "opinion", "unknown") for question in asked)
 
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""

@@ -7,7 +7,6 @@ from negotiation.turns import MAX_SPEAKERS
 from negotiation.view import RoomState
 from parley.events.room import RoundFailed
 from parley.journal import select
-from parley.options import MEDIATED
 from parley.rooms.results import Result
 from serving.notifications.rules import derive_notifications
 from tests.histories.model import Group, Item, Lead
@@ -94,7 +93,7 @@ class Referee:
             self._check_closing(history.current.result, by_organiser=must_close)
         if history.status == "open" or has_closed:
             self._check_winner(history.current.result)
-            self._check_cards(history.current.result)
+            self._check_questions(history.current.result)
             self._check_turnout(history.current.result)
         if has_counted and history.status != "cancelled":
             await self._check_publication()
@@ -146,21 +145,16 @@ class Referee:
             assert 2 * group.count_answers(item, "no") <= len(group.seated), f"{item} wins although most refuse it"
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
-    def _check_cards(self, result: Result) -> None:
+    def _check_questions(self, result: Result) -> None:
         """Check the questions that people are asked.
 
-        Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders.
+        Nobody has two questions. A request to mark the ballot goes with a guess or a late option.
         """
         asked = self._history.list_open_questions()
         assert len({question.person for question in asked}) == len(asked), "somebody has two questions"
-        for card in filter(lambda question: question.kind == "rating", asked):
-            is_awaited = self._history.get_config().wait_for_people and card.person in result.awaited
+        for request in filter(lambda question: question.kind == "ballot", asked):
+            is_awaited = self._history.get_config().wait_for_people and request.person in result.awaited
             assert result.is_best_guess or is_awaited or not result.winner, "a firm result asks for ratings"
-            assert 1 <= len(card.parts) <= 3
-            for part in (asked_part for asked_part in card.parts if asked_part.issue != MEDIATED):
-                item = self.find_item(part.candidate)
-                assert not self._group.list_vetoers(item), f"a card has {item}, which is vetoed"
-                assert item not in self._group.people[card.person].vote, f"a card has {item}, which is rated"
 
     def _check_turnout(self, result: Result) -> None:
         """Check that people's own answers count, as long as they hold, and nothing else does."""

@@ -15,7 +15,6 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper
-from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.offline.parser import OfflineQuestionParser
@@ -234,33 +233,15 @@ class RoomMachine(RuleBasedStateMachine):
                     person.vote.pop(item, None)
         self._settle(may_open=True)
 
-    @precondition(lambda self: self._list_questions("rating"))
-    @rule(which=_INDEX, ratings=_BALLOT, new_limit=st.none() | _INDEX)
-    def rate(self, which: int, ratings: Sequence[str], new_limit: int | None) -> None:
-        """Answer a rating card.
-
-        With a `new_limit`, the card is out of date by the time it is answered.
-        """
-        card = _pick(self._list_questions("rating"), which)
-        if new_limit is not None:
-            self.add_limit(self.group.seated.index(card.person), new_limit, confidential=False)
-        rated = list(zip(card.parts, ratings, strict=False))
-        if self._submit(parse_ratings(self.system.history, card, {part.label: answer for part, answer in rated})):
-            for part, answer in (pair for pair in rated if pair[0].issue != MEDIATED):
-                self.group.people[card.person].rate(self.referee.find_item(part.candidate), answer, part.evidence)
-            self._note_card(card.person, [part for part, answer in rated if answer == "no"])
-            self.referee.seen.add("card rated")
-        self._settle()
-
-    @precondition(lambda self: self._list_questions("rating"))
+    @precondition(lambda self: self._list_questions("ballot"))
     @rule(which=_INDEX)
-    def skip_card(self, which: int) -> None:
-        card = _pick(self._list_questions("rating"), which)
-        assert self._submit(BallotAccepted(person=card.person, question=card.id)), "a card cannot be skipped"
-        self.group.people[card.person].has_delegated = True
+    def decline_to_mark(self, which: int) -> None:
+        request = _pick(self._list_questions("ballot"), which)
+        assert self._submit(BallotAccepted(person=request.person, question=request.id)), "a request cannot be declined"
+        self.group.people[request.person].has_delegated = True
         self._settle()
-        assert card.person not in {question.person for question in self._list_questions("rating")}, (
-            "a skipped card is back"
+        assert request.person not in {question.person for question in self._list_questions("ballot")}, (
+            "a declined request is back"
         )
 
     @_in_state("draft", "open", "closed")
@@ -395,14 +376,6 @@ class RoomMachine(RuleBasedStateMachine):
 
     def _submit(self, submission: Submission, *, reopen: bool = False) -> bool:
         return self._run(self.system.submit(submission, reopen=reopen))
-
-    def _note_card(self, uid: str, refused: Sequence[Any]) -> None:
-        """Note that a person has rated a card. A "no" on it ends their agreement to that."""
-        person = self.group.people[uid]
-        person.see(self.referee.list_rows())
-        items = self.referee.index_items()
-        rows = {items.get(part.candidate, part.candidate) for part in refused}
-        person.agreed = {lead for lead in person.agreed if rows.isdisjoint(lead.rows)}
 
     def _correct(self, items: Sequence[Item]) -> None:
         parsed = self._run(read_correction(self.system.history, self._build_issues(items), OfflineQuestionParser()))

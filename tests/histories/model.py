@@ -54,7 +54,7 @@ class Person:
 
     Attributes:
         limits: The ID of the profile entry for each hazard that they must avoid.
-        vote: Their last ballot, and their ratings on cards since.
+        vote: Their last ballot.
         waived: The items that they accepted although they had a limit against them.
         unwarned: Those of them that no count had shown them as vetoed. The room may ask before it lifts that veto.
         ruled_out: The items that they called impossible when the room asked.
@@ -113,16 +113,6 @@ class Person:
         before = self.suspected
         self.suspected = {item for item in items if item.hazard == UNKNOWN and self.limits.keys() - self.confirmed}
         self.feared |= {item for item in before | self.suspected if self.vote.get(item) == "no"}
-
-    def rate(self, item: Item, answer: str, quoted: Collection[str]) -> None:
-        """Record the person's answer on a rating card.
-
-        A card waives no limit. A yes on it only settles the doubts about the entries that it `quoted`.
-        """
-        self.vote[item] = answer
-        self.feared.discard(item)
-        if answer != "no" and item.hazard == UNKNOWN:
-            self.risked |= {hazard for hazard, entry in self.limits.items() if entry in quoted}
 
     def drop_limit(self, hazard: Hazard) -> str:
         self.waived = {item for item in self.waived if item.hazard != hazard}

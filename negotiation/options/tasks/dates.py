@@ -1,8 +1,6 @@
 """Find the days on which tasks can be done, and date them once they have owners."""
 
-from collections import deque
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 
 from negotiation.options.tasks.problem import EPSILON, DatedSplit, Days, Owners, Problem, Worker
 
@@ -88,22 +86,6 @@ def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> DatedSplit
             return None
         dates[name] = days
     return DatedSplit(owners, dates)
-
-
-def spread_tasks(problem: Problem, plan: DatedSplit) -> DatedSplit:
-    """Slow each task down in turn, in ever smaller steps, until the plan fills its period. The order of work stays."""
-    targets = plan.dates
-    for step in (1.2, 1.03, 1.003):
-        growing = deque(problem.windows)
-        while growing:
-            name = growing.popleft()
-            task = replace(problem.tasks[name], hours=problem.tasks[name].hours * step + EPSILON)
-            slower = replace(problem, tasks={**problem.tasks, name: task})
-            if dated := date_tasks(slower, plan.owners, targets):
-                problem = slower
-                plan = dated
-                growing.append(name)
-    return plan
 
 
 def _take_hours(free: list[float], hours: float, days: range) -> Days | None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.dates import date_tasks, narrow_windows, spread_tasks
+from negotiation.options.tasks.dates import date_tasks, narrow_windows
 from negotiation.options.tasks.diagnosis import Diagnosis
 from negotiation.options.tasks.problem import DatedSplit, Owners, Problem, build_problem, find_working_hours
 from negotiation.options.tasks.search import Search
@@ -60,7 +60,7 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     plans: list[DatedSplit] = []
     plan = best.plan
     while plan:
-        plans.append(_spread(plan, problem, opinions))
+        plans.append(_date_plan(plan, opinions))
         plan = Search(problem, excluded=plans).run().plan if len(plans) < keep else None
     return Splits([_build_choices(split, proposal) for split in plans], Search(problem).is_settled(best), report)
 
@@ -75,7 +75,7 @@ def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, .
     if (plan := Search(problem, is_scored=False).run().plan) is None:
         problem = _add_doubtful_time(problem, build_problem(opinions, opinions.proposal, asked=problem.workers))
         plan = Search(problem, is_scored=False).run().plan
-    return _build_choices(_spread(plan, problem, opinions), opinions.proposal) if plan else None
+    return _build_choices(_date_plan(plan, opinions), opinions.proposal) if plan else None
 
 
 def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
@@ -127,14 +127,14 @@ def _add_doubtful_time(problem: Problem, widest: Problem) -> Problem:
     return wide
 
 
-def _spread(plan: DatedSplit, problem: Problem, opinions: Opinions) -> DatedSplit:
-    """Stretch a plan's dates over its period.
+def _date_plan(plan: DatedSplit, opinions: Opinions) -> DatedSplit:
+    """Date a plan's tasks as early as they can be done.
 
     A task's hours and days may reveal its owner's pace, so secret hours are rounded down if there is time for that.
     """
     coarse = build_problem(opinions, opinions.proposal, is_coarse=True)
     dated = date_tasks(coarse, plan.owners, narrow_windows(coarse, plan.owners))
-    return spread_tasks(coarse, dated) if dated else spread_tasks(problem, plan)
+    return dated or plan
 
 
 def _favour(problem: Problem, owners: Owners) -> Problem:

@@ -1,11 +1,8 @@
 """A person's own votes, and their answers to a room's questions."""
 
-from typing import Annotated, Self
-
-from pydantic import ConfigDict, Field, model_validator
+from pydantic import ConfigDict, Field
 
 from negotiation.commands import Agree, AnswerQuestion
-from negotiation.people.ballot_form import CardAnswer
 from negotiation.seats import NotSeated
 from serving.api.operation import operation, route
 from serving.api.rooms import SubmissionOut, identify_role, load_own_room
@@ -26,23 +23,10 @@ class AnswerIn(Schema):
     )
     question: str = Field(pattern=r"^[a-z0-9_:-]{1,200}$", description="Its ID in GET /people/{uid}/questions.")
     answer: FreeText = Field(
-        "",
+        min_length=1,
         max_length=300,
-        description="One of the question's `answers` or, if it has none, a comma-separated list. "
-        "A `rating` question also takes one rating for each part, in their order: `yes, no, 3`.",
+        description="One of the question's `answers` or, if it has none, a comma-separated list.",
     )
-    ratings: dict[str, CardAnswer | Annotated[float, Field(ge=0, le=5)]] = Field(
-        {},
-        description="Instead, for a `rating` question: by the label of each part. They count as a vote by hand. "
-        "`cannot` rules an option out as impossible for the person.",
-    )
-
-    @model_validator(mode="after")
-    def _check_one_is_given(self) -> Self:
-        """Require either `answer` or `ratings`, but not both."""
-        if bool(self.answer) == bool(self.ratings):
-            raise ValueError("give either an answer or ratings")
-        return self
 
 
 class AgreementIn(Schema):
@@ -95,7 +79,7 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
     """Answer a room's question, or change an answer. One about a limit reopens a closed room."""
     asked = body.question.removeprefix(f"{id}:")
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
-    receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.ratings))
+    receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer))
     if question:
         await settle_stale_limits(question, body.answer, services)
     return SubmissionOut(id=receipt.id)

@@ -14,7 +14,7 @@ const POLL_SECONDS = 10;
 /** The kinds of notification that only say that a question waits. */
 const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
-const REQUESTS = ["proposed", "invited", "rating"];
+const REQUESTS = ["proposed", "invited", "ballot"];
 /** The kinds of question about files. An import can bring dozens and no group waits for them, so they come last. */
 const ABOUT_FILES = ["speaker", "replacement"];
 

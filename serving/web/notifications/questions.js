@@ -1,11 +1,11 @@
 // Whatever waits for the reader's answer, in the inbox, in a room or in a dialog.
 
-import { Problem, path, post } from "../lib/api.js";
+import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { actions, button, form, input, openDialog, quietButton, toast } from "../lib/widgets.js";
+import { actions, button, form, input, openDialog, toast } from "../lib/widgets.js";
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
-import { ANSWERS, RATINGS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
+import { findSubject } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
 import { renderChangesQuestion } from "../twin/links.js";
 
@@ -18,7 +18,7 @@ function writeHeading({ kind, answers, title }) {
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
   if (kind === "limits") return "Are these all your limits?";
-  return kind === "rating" ? "What works for you?" : "Question for you";
+  return kind === "ballot" ? "What works for you?" : "Question for you";
 }
 
 /**
@@ -30,7 +30,7 @@ export function renderQuestion(question, onAnswered, room) {
   /** @type {Send} */
   const send = async (answer) => {
     await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
-    return finish(answer.ratings ? "Your ratings are in." : "Answer submitted.");
+    return finish("Answer submitted.");
   };
   const finish = (receipt = "Saved.") => {
     element.remove();
@@ -40,12 +40,12 @@ export function renderQuestion(question, onAnswered, room) {
   const renderBody = () => {
     if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
-    return kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room);
+    return renderAnswers(question, send, room);
   };
   const href = question.room ? path`#/rooms/${question.room}` : "#/profile/sources";
   const element = h(
-    ".card.stack.question",
-    { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },
+    ".card.stack.question.notice",
+    { role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
     !room && !["release", "limits", "aside", "changes"].includes(kind) && h("a", { href }, title),
     renderBody(),
@@ -78,44 +78,19 @@ function renderAnswers(question, send, room) {
   const field = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = ["limits", "unread"].includes(question.kind) && h("a.button", { href: limitsForm }, "Add a limit");
+  const toBallot = path`#/rooms/${question.room}`;
+  const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark my ballot");
   return [
     text.split("\n").map((line) => h("p", line)),
     option?.text && h("p", `It reads: “${option.text}”`),
     question.answers.length
       ? actions(
+          openBallot,
           question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))),
           addLimit,
         )
       : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), field),
   ];
-}
-
-/** @param {Api.Question} card @param {Send} send @param {Room} [room] */
-function renderRatings(card, send, room) {
-  /** @param {Fields} data */
-  const rate = (data) => {
-    const given = [...data].map(([label, chosen]) => [label, RATINGS.find(({ value }) => value === chosen).value]);
-    if (!given.length) throw new Problem({ detail: "Rate at least one option, or leave it to your twin." });
-    return send({ ratings: Object.fromEntries(given) });
-  };
-  /** @param {Api.QuestionPart} part */
-  const renderRow = (part) => {
-    const option = { ...findOption(room, part), label: part.label };
-    const issue = room?.issues.find(({ name }) => name === part.issue);
-    return h(
-      ".mark-row",
-      { class: isLong(option) && "long", role: "radiogroup", "aria-label": part.label },
-      h("div", describeOption(option, issue?.kind, room?.config.proposal.timezone)),
-      renderMarks(part.label, undefined, option.given_up ? ANSWERS : RATINGS),
-    );
-  };
-  const skip = quietButton("Leave it to my twin", () => send({ answer: card.answers[0] }));
-  return form(
-    rate,
-    h(".mark-section", card.parts.map(renderRow)),
-    h("small", card.text.split("\n").at(-1)), // The rows replace the line that lists them.
-    actions(h("button.primary", "Send my ratings"), skip),
-  );
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { Problem, post } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
-import { field, input, quietButton, toast } from "../lib/widgets.js";
+import { field, input, quietButton, tag, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
 import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
 import { announceChange } from "./status.js";
@@ -57,6 +57,7 @@ export function createBallot(onChange) {
       h(
         "div",
         describeOption(row.option, kind, timezone),
+        row.ruled_out && h("small", tag("Ruled out", "bad"), " It is not possible for somebody."),
         isTwins && h("small.suggested", "From your twin"),
         row.in_doubt && h("small.caution", IN_DOUBT),
       ),

@@ -22,7 +22,8 @@ export function renderGrid(state) {
   /** @param {Api.GridRow} row */
   const renderRow = (row) => {
     const outcome = whole && row !== whole ? "" : describeOutcome(row, state);
-    const totals = h("small", outcome && [tag(outcome, "chosen"), " "], describeCounts(row));
+    const mark = row.ruled_out ? tag("Ruled out", "bad") : outcome && tag(outcome, "chosen");
+    const totals = h("small", mark && [mark, " "], describeCounts(row));
     return h(
       "tr",
       { class: outcome && "winner" },

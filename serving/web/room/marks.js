@@ -1,4 +1,4 @@
-// An option and its answers, as ballots, cards and the grid show them.
+// An option and its answers, as ballots and the grid show them.
 
 import { h } from "../lib/dom.js";
 import { capitalise, formatInterval, joinParts } from "../lib/format.js";

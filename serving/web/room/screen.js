@@ -50,8 +50,6 @@ export function createScreen(first, remove) {
   // What a comment brings up, such as an offer to reopen, appears where its author is looking.
   const debate = createDebate(first, () => debate.belowMessages.append(privateCard));
   const seatRequests = h(".stack");
-  // The whole ballot asks what the card does.
-  ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, [
     shared.headline,
     shared.caution,
@@ -85,7 +83,7 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, belowProposal, offers.element, own.card, belowResult, seatRequests],
+      [beforeResult, record, belowProposal, offers.element, belowResult, seatRequests],
       [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
@@ -185,7 +183,6 @@ function createSharedParts(remove, onObject) {
 function createPrivateParts(unfoldBallot) {
   const parts = {
     conflicts: h(".stack"),
-    card: h("div"),
     questions: h(".stack"),
     notices: h(".stack"),
   };
@@ -200,12 +197,10 @@ function createPrivateParts(unfoldBallot) {
     const render = (question) => renderQuestion(question, announceChange, state);
     const others = asked.filter(({ kind }) => ["unknown", "limits", "unread", "aside"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
-    const card = ["voted", "accepted"].includes(state.response) && asked.find(({ kind }) => kind === "rating");
-    const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
-    if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
     redraw(parts.questions, [others, state.status, state.result?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
-    if (conflicts.length && state.status === "open") unfoldBallot();
+    const lacksMarks = state.response === "voted" && asked.some(({ kind }) => kind === "ballot");
+    if ((conflicts.length || lacksMarks) && state.status === "open") unfoldBallot();
   };
   /** @param {Room} state */
   const update = async (state) => {

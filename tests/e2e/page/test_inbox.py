@@ -34,7 +34,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     room = client.open_room("page-inbox", QUESTION, people, expected=2)["room_id"]
     mail.wait_for(ADDRESS, "Question for you: Dinner")
     tab.follow("Inbox")
-    expect(page.locator(".rating-card")).to_contain_text("Dinner")
+    expect(page.get_by_role("group", name="What works for you?")).to_contain_text("Dinner")
     expect(tab.item("Question for you: Dinner")).to_have_count(0)
     tab.check_layout("inbox-question")
     tab.press("Leave it to my twin")

@@ -76,7 +76,7 @@ def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, clien
     room = client.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
-    tab.expect_text("Some details are still to be confirmed")
+    tab.expect_text("hard limit, which they have yet to confirm")
     tab.check_layout("provisional")
     tab.unfold("Please check in private")
     tab.press("Yes", tab.page.get_by_role("group", name="Question for you").filter(has_text="sesame"))

@@ -25,7 +25,6 @@ def test_a_vote_turns_a_best_guess_into_a_decision(server: RunningServer, client
     room = client.decide("page-card", "Dinner: pizza or sushi?", people)["room_id"]
     tab.open_as(people[1], f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Best guess")).to_be_visible()
-    expect(tab.page.locator(".rating-card")).to_have_count(0)
     tab.unfold("Your answer")
     tab.mark("pizza", "Yes")
     tab.mark("sushi", "No")

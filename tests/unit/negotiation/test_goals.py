@@ -213,12 +213,3 @@ async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Grou
 async def test_with_an_llm_nothing_is_assumed(group: Group, judges: bool) -> None:
     state = await ask_with_model(group, ObedientModel(CHOICE, judges=judges))
     assert (state.understanding.assumption, "liked" in str(state.record)) == ("", False)
-
-
-async def test_card_for_a_reversed_motion_names_its_subject() -> None:
-    group = await Group.create(ana="I love pizza.", ben="I love pizza.")
-    room = (await ask(group, "Shall we cancel the karaoke?", wait_for_people=True)).room_id
-    await reverse(group, room, "give_up")
-    (card,) = (await group.get_history(room)).list_open_questions("ana")
-    assert "doing without it" in card.text
-    assert "karaoke" in card.parts[0].label

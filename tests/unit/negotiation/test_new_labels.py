@@ -4,8 +4,6 @@ from datetime import timedelta
 
 import pytest
 
-from negotiation.ballots import check_answer
-from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.errors import RequestError
@@ -42,17 +40,6 @@ async def test_a_vote_for_the_old_label_is_refused(group: Group, room: str, issu
         await group.vote(room, "ben", option="pizza")
     with pytest.raises(RequestError, match="not on the ballot"):
         await group.vote(room, "ben", answers={"dinner": {"pizza": "yes"}})
-
-
-async def test_an_old_card_can_veto_the_old_label_but_not_accept_it(group: Group) -> None:
-    room = await group.decide("Pizza", "Sushi", wait_for_people=True)
-    [card] = (await group.get_history(room)).list_open_questions("ben")
-    await edit(group, room, SNAILS, SUSHI)
-
-    history = await group.get_history(room)
-    check_answer(history, card, parse_ratings(history, card, {"Pizza": "cannot", "Sushi": "yes"}))
-    with pytest.raises(RequestError, match="options have changed"):
-        check_answer(history, card, parse_ratings(history, card, {"Pizza": "yes"}))
 
 
 async def test_a_removed_options_id_is_not_given_again_even_on_a_retry(group: Group, room: str) -> None:

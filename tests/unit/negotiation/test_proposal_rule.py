@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 
 from negotiation.ballots import build_ballot_form, fill_proposal
-from negotiation.cards import parse_ratings
 from negotiation.commands import CastVote
 from negotiation.tally import Count, count_room
 from parley.errors import RequestError
@@ -191,15 +190,6 @@ async def test_a_yes_does_not_cover_a_later_veto_and_is_not_preselected() -> Non
     result = await room.run(ProfileChanged(person="ana"))
     assert (is_adopted(result), fill_proposal(await room.history(), "ana").answer) == (False, None)
     assert is_adopted(await room.run(room.paper.parse_answer(result.questions[0], "yes")))
-
-
-async def test_a_decisive_guess_brings_a_card() -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    set_rating(room.ana, **UNKNOWN)
-    result = await room.run()
-    [card] = result.questions
-    assert (is_adopted(result), result.is_best_guess, card.person) == (True, True, "ana")
-    assert (await room.run(parse_ratings(await room.history(), card, {card.parts[0].label: "yes"}))).is_firm
 
 
 @pytest.mark.parametrize(

@@ -145,7 +145,7 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     record = await decide(room)
     assert (record.written_by, record.headline) == ("mediator", "Provisional: lake.")
     assert {section.name: list(section.lines) for section in record.sections} == EXPLANATION | {
-        "open_points": ["Some details are still to be confirmed."]
+        "open_points": ["It may conflict with somebody's hard limit, which they have yet to confirm."]
     }
 
 

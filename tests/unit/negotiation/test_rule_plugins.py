@@ -29,7 +29,7 @@ def write_rule(folder: Path, expression: str) -> str:
 
 
 def tally(rule: str) -> RuleResult | None:
-    matrix = BallotMatrix(("ana",), ("a", "b", "c"), np.array([[1.0, 2, 3]]), np.zeros((1, 3)))
+    matrix = BallotMatrix(("ana",), ("a", "b", "c"), np.array([[1.0, 2, 3]]))
     return select_winner(matrix, rule, TieBreaker(matrix.options, Random(0)))
 
 

@@ -25,7 +25,7 @@ few_examples = settings(max_examples=60, deadline=None)
 def make_matrix(rows: Rows) -> BallotMatrix:
     scores = np.array(rows, dtype=np.float64)
     people, options = (tuple(map(str, range(size))) for size in scores.shape)
-    return BallotMatrix(people, options, scores, np.zeros(scores.shape))
+    return BallotMatrix(people, options, scores)
 
 
 def result(rows: Rows, rule: Rule) -> RuleResult:

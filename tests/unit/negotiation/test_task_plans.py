@@ -87,7 +87,7 @@ async def test_dates_keep_absences_order_due_dates_and_different_people() -> Non
     group = await Group.create(ana=f"{ANA} I am away from 7 January 2030 to 9 January 2030.", ben="")
     tasks = task("draft", 4, "ana"), task("permit", 2, "ana", due=date(2030, 1, 10))
     state = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
-    assert list_rows(state) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 17), ("backend check", "ben", 18, 18)]
+    assert list_rows(state) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
     assert "Where no working hours are known, 8 h a working day were assumed." in format_markdown(state.record)
 
 
@@ -95,7 +95,7 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     room = await group.decide(question="Who does what?", issues=[task("backend", 16)], wait_for_people=True)
     await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
-    assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 18)]
+    assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 16)]
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
     assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
@@ -118,7 +118,7 @@ async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
     state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
     assert state.record.headline.startswith("Best guess")
-    assert [task.start.day for task in state.result.timeline] == [7, 14]
+    assert [task.start.day for task in state.result.timeline] == [7, 8]
 
 
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])

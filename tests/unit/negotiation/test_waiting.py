@@ -1,4 +1,4 @@
-"""In a room that waits for people, nothing wins that they have not seen. Real twins, and votes through the form."""
+"""In a room that waits for people, a vote holds for the options that it showed. With real twins."""
 
 import pytest
 
@@ -8,11 +8,11 @@ from tests.unit.negotiation.polls import FILMS, Poll, make_issue, name_result
 from tests.unit.privacy.group import Group
 
 
-@pytest.mark.parametrize(("ana", "leader"), [("I like pizza.", "pizza"), ("I hate sushi.", "no_opinion")])
-async def test_what_leads_is_shown_at_once_unless_nobody_knows_anything_about_it(ana: str, leader: str) -> None:
+@pytest.mark.parametrize("ana", ["I like pizza.", "I hate sushi."])
+async def test_what_leads_is_shown_at_once_as_a_best_guess(ana: str) -> None:
     poll = await Poll.open(make_issue("food", "pizza", "sushi"), ana=ana, expected=3)
     result = await poll.vote("")
-    assert name_result(result) == leader
+    assert (name_result(result), result.is_best_guess) == ("pizza", True)
     assert result.turnout.answered == 0
     assert name_result(await poll.vote("-- yi")) == "pizza"
 
@@ -25,24 +25,24 @@ async def add_late_idea(*, secret: bool = False) -> Poll:
 
 
 @pytest.mark.parametrize("secret", [False, True])
-async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: bool) -> None:
+async def test_a_room_waits_for_the_others_to_rate_a_late_idea(secret: bool) -> None:
     poll = await add_late_idea(secret=secret)
     history = await poll.group.get_history(poll.room)
-    asked = {question.person: question.parts[0].label for question in history.list_open_questions()}
+    asked = {question.person: question.kind for question in history.list_open_questions()}
     assert (history.status, name_result(history.current.result)) == ("open", "Alien")
-    assert asked == dict.fromkeys(["ana", "ben", "cem"], "Blorp")
+    assert asked == dict.fromkeys(["ana", "ben", "cem"], "ballot")
     result = await poll.group.vote(poll.room, "ana", scores={"Alien": 3, "Heat": 0, "Blorp": 5})
     assert name_result(result) == "Blorp"
 
 
 @pytest.mark.parametrize("is_skipped", [False, True])
-async def test_a_room_closes_without_an_idea_that_stays_unrated(is_skipped: bool) -> None:
+async def test_an_idea_that_stays_unrated_leaves_a_best_guess(is_skipped: bool) -> None:
     poll = await add_late_idea()
-    cards = (await poll.group.get_history(poll.room)).list_open_questions()
-    skips = [BallotAccepted(person=card.person, question=card.id) for card in cards]
+    requests = (await poll.group.get_history(poll.room)).list_open_questions()
+    skips = [BallotAccepted(person=request.person, question=request.id) for request in requests]
     await poll.group.submit(poll.room, *(skips if is_skipped else [CloseRequested()]), reopen=False)
     state = await poll.group.read(poll.room, "dev")
-    assert (state.status, state.winner, "Rated by too few: Blorp." in str(state.record)) == ("closed", "Alien", True)
+    assert (state.status, state.record.headline) == ("closed", "Best guess: Alien.")
 
 
 async def test_choosing_a_favourite_does_not_rate_a_later_idea() -> None:
@@ -57,11 +57,10 @@ async def test_blank_rows_of_losers_keep_no_room_open() -> None:
     assert (await poll.vote("y- y- y-")).turnout.is_complete
 
 
-@pytest.mark.parametrize("seats", [2, None])
-async def test_a_set_takes_what_most_have_picked_and_not_what_one_has_rated(seats: int | None) -> None:
-    features = make_issue("features", "search", "chat", "billing", "photos", kind="subset", seats=seats)
+async def test_a_set_takes_what_most_have_picked_and_not_what_one_has_rated() -> None:
+    features = make_issue("features", "search", "chat", "billing", "photos", kind="subset", seats=2)
     poll = await Poll.open(features, size=5, expected=5)
-    assert name_result(await poll.vote("yy-- yy-- yy-- yy-- nnyy")) == "chat, search"
+    assert name_result(await poll.vote("yy-- yy-- yy-- yy-- --yy")) == "chat, search"
 
 
 async def test_a_no_to_a_time_holds_under_its_other_label() -> None:
@@ -99,18 +98,11 @@ async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win()
     room = await group.decide(issues=issues, expected=3, rules=rules)
     await group.submit(room, *(BallotAccepted(person=person) for person in ("ana", "ben")), reopen=False)
     result = await group.vote(room, "cem", ideas={"food": "Blorp"})
-    assert (result.winner, result.awaited) == (None, ("ana", "ben"))
+    assert (result.is_best_guess, result.awaited) == (True, ("ana", "ben"))
     state = await group.read(room, "ana")
     assert (state.status, state.you.is_asked_again) == ("open", True)
-    assert [question.kind for question in state.result.questions] == ["rating"]
+    assert [question.kind for question in state.result.questions] == ["ballot"]
     assert name_result(await group.vote(room, "ana", scores={"Blorp": 5})) == "Blorp"
-
-
-async def test_what_most_are_against_does_not_win_because_its_rivals_are_unrated() -> None:
-    group = await Group.create(**dict.fromkeys(["ana", "ben", "cem"], "I dislike pizza."))
-    issues = [make_issue("food", "pizza", "sushi", "curry", "tacos")]
-    result = await Poll(group, await group.decide(issues=issues, expected=3, secret=True)).vote("-y-- --y- ---y")
-    assert (result.winner, result.outcome) == (None, "no_opinion")
 
 
 async def test_a_dislike_is_filled_in_as_no_and_what_is_unknown_stays_blank() -> None:

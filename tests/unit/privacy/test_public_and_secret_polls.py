@@ -127,7 +127,10 @@ async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
     await poll.submit((await poll.group.get_paper(poll.room)).parse_answer(question, "no"))
     await poll.vote(ben="y~", cem="y~")
     await poll.submit(CloseRequested())
-    assert {"Provisional: Blorn stew.", "Some details are still to be confirmed."} <= set(await poll.read_text("ben"))
+    assert {
+        "Provisional: Blorn stew.",
+        "It may conflict with somebody's hard limit, which they have yet to confirm.",
+    } <= set(await poll.read_text("ben"))
 
 
 async def test_a_vote_cannot_test_which_set_leads_in_secret() -> None:

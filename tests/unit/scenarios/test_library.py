@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -37,6 +38,28 @@ async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_l
     assert "peanut" not in str(decision)
     assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}
     assert str(ana) == "Ana's twin\n  Only the mediator may hear:\n    I cannot have any peanut."
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_star_by_hand_on_the_ratings_gives_the_winner(seed: int) -> None:
+    rng = Random(seed)
+    dishes = ["pizza", "sushi", "curry", "tacos"]
+    twins = []
+    for name in ("Ana", "Ben", "Cem", "Dia", "Eli"):
+        views = [f"I {rng.choice(['love', 'like', 'dislike'])} {dish}." for dish in rng.sample(dishes, 2)]
+        twins.append(Twin(name, " ".join(views)))
+    decision = decide("Dinner: pizza, sushi, curry or tacos?", twins)
+
+    ballots = []
+    for ratings in decision.ratings.values():
+        known = {dish: score for dish, score in ratings.items() if score is not None}
+        ballots.append(dict.fromkeys(dishes, 2.5) | known)
+    totals = {dish: sum(ballot[dish] for ballot in ballots) for dish in dishes}
+    first, second, third, _ = sorted(dishes, key=totals.__getitem__, reverse=True)
+    assert totals[second] > totals[third], "choose a seed without a tie for the runoff"
+    for_first = sum(ballot[first] > ballot[second] for ballot in ballots)
+    for_second = sum(ballot[second] > ballot[first] for ballot in ballots)
+    assert decision.winner == (second if for_second > for_first else first)
 
 
 def test_a_secret_counts_but_is_not_said() -> None:
