@@ -26,7 +26,15 @@ PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 type TwinPart = Twin | TwinMemory | ProfileEditor
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
-_ROOM_METHODS = (Twin.ready, Twin.write_position, Twin.write_reply, Twin.propose_days, Twin.cast_ballot)
+_DEBATE_METHODS = (Twin.answer_openly, Twin.answer_privately, Twin.check_proposal, Twin.write_objection)
+_ROOM_METHODS = (
+    Twin.ready,
+    *_DEBATE_METHODS,
+    Twin.write_position,
+    Twin.write_reply,
+    Twin.propose_days,
+    Twin.cast_ballot,
+)
 _BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, Twin.find_conflicts, Twin.brief)
 """What a room or a project asks of all its twins at once."""
 _BATCHED_NAMES = {method.__name__ for method in _BATCHED_METHODS}
@@ -171,6 +179,10 @@ class TwinHandle:
     # Rooms and the projector take a handle in place of a twin or its memory.
     write_position = Forwarded(Twin.write_position)
     write_reply = Forwarded(Twin.write_reply)
+    answer_openly = Forwarded(Twin.answer_openly)
+    answer_privately = Forwarded(Twin.answer_privately)
+    check_proposal = Forwarded(Twin.check_proposal)
+    write_objection = Forwarded(Twin.write_objection)
     propose_days = Forwarded(Twin.propose_days)
     cast_ballot = Forwarded(Twin.cast_ballot)
     observe = Forwarded(TwinMemory.observe)

@@ -13,8 +13,8 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import MEDIATED, Candidate
 from parley.ports import Clock
 from parley.profile.answers import record_answer
-from parley.profile.decisions import NOT_CHOSEN_SCORE, OwnChoice
-from parley.rooms.lessons import GoalLesson, Lesson, VoteLesson
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
+from parley.rooms.lessons import AgreementLesson, GoalLesson, Lesson, VoteLesson
 from parley.rooms.outcomes import PendingReason
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer, Vote
@@ -44,6 +44,8 @@ class ChoiceLearner:
         """Build the events from which twins learn a room's lesson, and forget what it replaces."""
         if isinstance(lesson, GoalLesson):
             return await self._build_reversal_events(lesson)
+        if isinstance(lesson, AgreementLesson):
+            return await self._build_agreement_events(lesson)
 
         events = await self._build_vote_events(lesson)
         if isinstance(lesson.given, CandidateAnswer):
@@ -78,6 +80,17 @@ class ChoiceLearner:
             retraction = Retracted(ids=tuple(str(choice.id) for choice in earlier))
             events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
         return events
+
+    async def _build_agreement_events(self, lesson: AgreementLesson) -> list[NewEvent]:
+        """Build the events by which a twin remembers that its person accepted a room's adopted wording."""
+        decision = OwnChoice(
+            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
+            question=lesson.question,
+            options=(RatedOption(label=lesson.wording, score=CHOSEN_SCORE),),
+            at=await self._next_time(lesson.person),
+            is_agreement=True,
+        )
+        return await self.build_choice_events(lesson.person, decision)
 
     async def _build_vote_events(self, lesson: VoteLesson) -> list[NewEvent]:
         """Build the events from which a twin learns its person's vote, one for each issue that the vote scores.

@@ -314,8 +314,10 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
-        case WordsPosted(project=project, comment=str()):  # Its room has the words, and nobody else may hear them.
+        case WordsPosted(project=project, comment=str(), about=about):  # Only its room may hear the words.
             kept = statement.keep_back().replace(source_file=COMMENT)
+            if project and about is not None:  # A confidence holds for its project alone.
+                kept = kept.limit_to(kept.scope.replace(project=project))
             return PreferenceStated(statement=kept, project=project, post=str(source.id))
         case WordsPosted(project=project):
             return PreferenceStated(

@@ -47,8 +47,8 @@ class EntryShortlist(Value):
     bearing: tuple[int, ...]
 
 
-async def _shortlist(
-    model: ChatModel, question: Mapping[str, object], entries: Sequence[ProfileEntry]
+async def shortlist_entries(
+    model: ChatModel, question: Mapping[str, object], entries: Sequence[ProfileEntry], prompt: str = SHORTLIST_PROMPT
 ) -> list[ProfileEntry]:
     """Have the LLM pick, by their wordings, the entries that bear on a `question`, the most decisive first."""
     oldest_first = sort_by_date(entries)
@@ -58,9 +58,9 @@ async def _shortlist(
         """Resolve the numbers to their entries. Raises ValueError for an unknown one."""
         return [get_numbered(oldest_first, number, "entry") for number in dict.fromkeys(answer.bearing)]
 
-    messages = compose_prompt(SHORTLIST_PROMPT, {**question, "entries": wordings})
+    messages = compose_prompt(prompt, {**question, "entries": wordings})
     return await ask_and_read(model, messages, EntryShortlist, read)
 
 
-SHORTLIST = Job("debate", llm=_shortlist)
+SHORTLIST = Job("debate", llm=shortlist_entries)
 """Cuts a selection down to a note or a brief, whose reader must get only what bears on the question."""

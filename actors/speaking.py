@@ -39,7 +39,7 @@ from parley.text.words import collect_stems, measure_overlap
 log = logging.getLogger(__name__)
 
 MAX_NOTE_ENTRIES = 15
-"""The most hard limits in a note, and the most wishes beside them. Allergies and access needs are not counted."""
+"""The most wishes in a note and entries in a private answer. Without an LLM, also the most ordinary hard limits."""
 
 _MAX_POST_CHARS = 8_000  # of a prompt
 _MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
@@ -237,10 +237,12 @@ class Speaker:
         if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
             entries = await self._keep_bearing(await self.selector.select(entries, searches))
 
-        vital = [_word_limit(entry) for entry in entries if entry.value.is_hard and entry.is_vital]
-        limits = [_word_limit(entry) for entry in entries if entry.value.is_hard and not entry.is_vital]
-        wishes = [_word_entry(entry) for entry in entries if not entry.value.is_hard]
-        return vital + limits[:MAX_NOTE_ENTRIES] + wishes[:MAX_NOTE_ENTRIES]
+        vital = [entry for entry in entries if entry.value.is_hard and entry.is_vital]
+        limits = [entry for entry in entries if entry.value.is_hard and not entry.is_vital]
+        wishes = [entry for entry in entries if not entry.value.is_hard]
+        if self.model is None:  # Nobody has judged which of many limits bear on the question.
+            limits = limits[:MAX_NOTE_ENTRIES]
+        return [word_for_mediator(entry) for entry in (*vital, *limits, *wishes[:MAX_NOTE_ENTRIES])]
 
     def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
         """Return whether an entry is no hard limit, and would be for the group if its source were released."""
@@ -387,9 +389,10 @@ def _word_entry(entry: ProfileEntry) -> Source:
     return Source(id=entry.id, text=entry.wording)
 
 
-def _word_limit(entry: ProfileEntry) -> Source:
-    """Return a hard limit for the mediator's note, saying whether a record may state it as a safety rule."""
-    return Source(id=entry.id, text=entry.wording, is_safety_rule=entry.value.disclosure in ("food", "access"))
+def word_for_mediator(entry: ProfileEntry) -> Source:
+    """Return an entry of `DisclosurePolicy.list_entries` as a source, saying what the mediator may repeat of it."""
+    is_safety_rule = entry.value.is_hard and entry.value.disclosure in ("food", "access")
+    return Source(id=entry.id, text=entry.wording, is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
 
 
 def _word_proposed(proposed: Mapping[str, Sequence[Candidate]], entries: Sequence[ProfileEntry]) -> str:

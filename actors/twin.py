@@ -8,9 +8,11 @@ from functools import partial
 from typing import Self
 
 from actors.advice import Adviser
+from actors.answering import Answerer
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
+from actors.checking import Checker, describe_evidence, frame_question, may_need_unread
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
@@ -21,7 +23,6 @@ from actors.rating.conflicts import ConflictChecker, digest_stated_limits, drop_
 from actors.rating.evaluation import Evaluator
 from actors.rating.faithfulness import replay_votes
 from actors.rating.recommendation import check_unused
-from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer
@@ -37,6 +38,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.unread import ReadingStatus
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import (
     ConflictCause,
@@ -294,10 +296,52 @@ class Twin:
     async def _write_opening(self, proposal: RoomQuestion) -> Opening:
         """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
+        digest = await self.digest_limits()
         async with self._enter_room(proposal) as policy:
             await self._load_posts(policy, proposal)
             opening = await self._build_speaker(policy, proposal).write_position()
-        return opening.replace(importing=importing)
+        return opening.replace(importing=importing, limits_digest=digest)
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Answer the mediator's posted questions, after journaling the answers' sources. Raises VoteError."""
+        async with self._enter_room(question) as policy:
+            topic = " ".join(message.text for message in asked)
+            policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
+            return await self._build_speaker(policy, question).answer_openly(asked)
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the wordings that answer private questions, after journaling their IDs alone. Raises VoteError."""
+        async with self._enter_room(question) as policy:
+            return await self._build_speaker(policy, question).answer_privately(asked)
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Judge a mediator's draft with all that the twin knows. The entries used are journaled. Raises VoteError."""
+        await self.memory.read_ahead_of_queue()
+        reading = await self.memory.check_reading()
+        digest = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
+
+        async with self._enter_room(frame_question(question, draft)) as policy:
+            log_sources = partial(self._log_sources, policy, question)
+            check = await Checker(policy, question, self._evaluator, self._dependencies.model, log_sources).check(draft)
+            verdict = check.verdict
+            unmet = {breach.evidence_id for breach in (*verdict.vetoes, *verdict.doubts)}
+            checked = sorted(limit.id for limit in policy.profile.limits if limit.id in unmet)
+            await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
+
+        has_unread = verdict.has_unread or (bool(reading.unread) and may_need_unread(question, draft))
+        return check.replace(verdict=verdict.replace(limits_digest=digest, has_unread=has_unread))
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Object to a proposal from these entries alone, after journaling those that it cites. Raises VoteError."""
+        async with self._enter_room(frame_question(question, Draft(proposal=proposal))) as policy:  # as in its check
+            return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
+
+    async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
+        """Return each entry or appointment that a verdict cites in words, for the person's eyes only."""
+        profile = await self.memory.profile()
+        return [describe_evidence(profile, id) for id in ids]
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the reply to the proposal's messages, if any, after journaling its sources. Raises VoteError."""
@@ -418,10 +462,10 @@ class Twin:
         new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=event)
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
-    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
+    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Answerer:
         """Build the writer of the twin's messages in a room. It journals what they cite before it returns them."""
         log_sources = partial(self._log_sources, policy, proposal)
-        return Speaker(policy, proposal, self.memory.selector, self._dependencies.model, log_sources)
+        return Answerer(policy, proposal, self.memory.selector, self._dependencies.model, log_sources)
 
     async def _log_sources(self, policy: DisclosurePolicy, proposal: RoomQuestion, ids: Collection[str]) -> None:
         """Journal that the twin is about to speak in a room from the entries and posts with these IDs.

@@ -20,7 +20,8 @@ from parley.profile.calendars import Booking, Busy
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, Clash, Rating, Veto
-from parley.rooms.debate import Message, Opening
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
 
 
@@ -58,6 +59,30 @@ class AuditedParticipant:
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the twin's reply, which needs no audit."""
         return await self._participant.write_reply(proposal)
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Return the twin's answers, which need no audit."""
+        return await self._participant.answer_openly(question, asked)
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the twin's wordings, which need no audit."""
+        return await self._participant.answer_privately(question, asked)
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Return the twin's check, with a doubt in place of each unsupported veto."""
+        check = await self._participant.check_proposal(question, draft)
+        self._evidence.clear()
+
+        verdict = check.verdict
+        upheld = [veto for veto in verdict.vetoes if await self._load_evidence(veto.evidence_id)]
+        unsupported = [veto for veto in verdict.vetoes if veto not in upheld]
+        return check.replace(verdict=verdict.replace(vetoes=upheld, doubts=[*verdict.doubts, *unsupported]))
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Return the twin's objection, which needs no audit."""
+        return await self._participant.write_objection(question, proposal, entry_ids)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the twin's days, which need no audit."""

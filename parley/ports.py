@@ -13,8 +13,9 @@ from parley.journal import NewEvent, StoredEvent
 from parley.options import Candidate
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening
+from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.lessons import Lesson
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 
 NO_EVENT = ""
@@ -356,6 +357,20 @@ class Participant(Protocol):
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the question's messages, if there is anything to add. Offline, that is likes for its open issues."""
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Answer those of the mediator's posted questions that the twin can. The room gives each answer its ID."""
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the wordings that answer the mediator's private questions. The twin stores none of the questions."""
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Judge a draft as a whole, and strike the lines that misstate or expose the person."""
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Object to a posted proposal in words, from those of these entries that the group may hear."""
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""

@@ -200,13 +200,14 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     """Return the tests of an LLM's abilities by name: its context length, and one for each main job."""
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
+    from actors.checking import CHECK_PROPOSAL
     from actors.matching.job import MATCH
     from ingestion.extraction.job import EXTRACT
     from negotiation.mediator_llm import MEDIATE
     from negotiation.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)
+    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, MEDIATE)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

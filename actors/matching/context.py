@@ -236,7 +236,9 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
     """
     fields: dict[str, object] = {"was_asked": decision.question[:MAX_TEXT_CHARS]}
     ratings = {option.label: option.score for option in decision.options}
-    if set(ratings.values()) == {CHOSEN_SCORE, NOT_CHOSEN_SCORE}:
+    if decision.is_about_whole:
+        fields["accepted_as_a_whole"] = decision.best.label[:MAX_TEXT_CHARS]
+    elif set(ratings.values()) == {CHOSEN_SCORE, NOT_CHOSEN_SCORE}:
         fields["chose"] = [label for label, score in ratings.items() if score == CHOSEN_SCORE]
         fields["over"] = [label for label, score in ratings.items() if score == NOT_CHOSEN_SCORE]
     else:

@@ -39,7 +39,10 @@ class PostContext:
     async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
         words = post.event
-        if words.room:
+        if words.about is not None:
+            heading = []
+            lines = [_Line("", "The mediator", words.about)]
+        elif words.room:
             room = await self._journal.read_room(room_address(words.room))
             heading, messages = _read_room(room, words)
             lines = [await self._name_line(message) for message in messages]

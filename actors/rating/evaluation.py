@@ -159,17 +159,24 @@ class Evaluator:
         return Checked(evaluation, wording, result.struck)
 
     async def build_request(
-        self, profile: Profile, proposal: RoomQuestion, options: Sequence[MatchOption], check: TextCheck | None = None
+        self,
+        profile: Profile,
+        proposal: RoomQuestion,
+        options: Sequence[MatchOption],
+        check: TextCheck | None = None,
+        *,
+        texts: Sequence[str] = (),
     ) -> MatchRequest:
         """Build the matcher's request for these options, with the person's passages, the debate and project notes.
 
         For the `check` of a mediator's text, the debate is whole, and the project is as the mediator may cite it.
+        The evidence is also searched for any further `texts` that the LLM will read.
         """
         policy = self.policy
         passages = ()
         unused = policy.unused if policy else ()
         if self.load_namespace is not None:
-            queries = [proposal.question, *(option.candidate.description for option in options)]
+            queries = [proposal.question, *(option.candidate.description for option in options), *texts]
             if check:
                 queries += check.lines
             use = "advice" if self.for_owner else "ballot"
@@ -199,7 +206,8 @@ class Evaluator:
             conversation=policy.conversation if policy else (),
             project_notes=() if policy and policy.is_guest else _list_project_notes(proposal),
         )
-        return await self._select_evidence(request, proposal, [message["text"] for message in request.debate])
+        said = [message["text"] for message in request.debate]
+        return await self._select_evidence(request, proposal, [*texts, *said])
 
     async def _select_evidence(
         self, request: MatchRequest, proposal: RoomQuestion, read: Sequence[str]

@@ -52,6 +52,7 @@ class WordsPosted(ProjectScoped):
         room: The ID of a comment's room. An import leaves it out.
         comment: The ID of its message there.
         context: The IDs of the messages that lead up to it. The last is the one that it answers.
+        about: Set if only the mediator got it, and then to the question or headline that it answers.
         pasted: The parts of `text` that other people wrote.
         needs_extraction: False if it comes from the export of a server that has already read it.
     """
@@ -61,6 +62,7 @@ class WordsPosted(ProjectScoped):
     room: str | None = None
     comment: str | None = None
     context: tuple[str, ...] = ()
+    about: str | None = Field(default=None, exclude_if=lambda about: about is None)
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = True
 

@@ -11,6 +11,8 @@ CHOSEN_SCORE = 5.0
 NOT_CHOSEN_SCORE = 1.5
 """The scores implied by picking one of several options."""
 
+WHOLE_PROPOSAL = "#"
+"""Ends the subject of an agreement to a debate's proposal, which is about no issue."""
 
 USUAL_STRENGTH = 0.8
 """The strength of a choice that was never corrected."""
@@ -89,6 +91,11 @@ class OwnChoice(Value):
         return self.subject.startswith("recommendation:")
 
     @property
+    def is_about_whole(self) -> bool:
+        """Whether it accepts a debate's proposal as a whole, which shows no liking for any part of it."""
+        return self.is_agreement and self.subject.endswith(WHOLE_PROPOSAL)
+
+    @property
     def shows_values(self) -> bool:
         """Whether it is a standing choice with a reason, and neither private nor secret."""
         return bool(self.why) and not (self.private or self.is_secret or self.valid_until or self.answer)
@@ -99,6 +106,8 @@ class OwnChoice(Value):
         label = _fit_for_quoting(self.best.label)
         if self.answer is not None:
             return f'"{label}" is {"" if self.polarity > 0 else "not "}possible for me.'
+        if self.is_about_whole:
+            return f'I accepted this as a whole for "{_fit_for_quoting(self.question)}": "{label}"'
 
         verb = {1: "agreed to" if self.is_agreement else "chose", 0: "had no opinion on", -1: "turned down"}[
             self.polarity

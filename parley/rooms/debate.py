@@ -13,7 +13,7 @@ from parley.records import Value
 
 MAX_MESSAGE_LENGTH = 4000
 
-MessageKind = Literal["comment", "position", "reply", "question", "answer", "proposal", "objection"]
+MessageKind = Literal["comment", "position", "reply", "question", "proposal", "objection"]
 """People write comments, and a `position` replaces its person's earlier one. The mediator posts a `question` or the
 headline of a `proposal`. A twin posts an `answer` or an `objection` to those, or in a poll a `reply`."""
 

@@ -42,4 +42,15 @@ class GoalLesson:
     voters: Sequence[str]
 
 
-type Lesson = VoteLesson | GoalLesson
+@dataclass(frozen=True)
+class AgreementLesson:
+    """A person agreed to the proposal that a debate has adopted with this `wording`. That rates none of its parts."""
+
+    person: str
+    room: str
+    project: str
+    question: str
+    wording: str
+
+
+type Lesson = VoteLesson | GoalLesson | AgreementLesson

@@ -14,7 +14,7 @@ from parley.issues.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
 from parley.issues.base import ListIssue
 from parley.options import Candidate, Choice, Option
 from parley.records import Value
-from parley.rooms.debate import Message
+from parley.rooms.debate import MEDIATOR, Message
 from parley.schedule import MAX_SITTING, Interval, Period, span_hours
 
 _MAX_COMPARED_TASKS = 8
@@ -97,11 +97,15 @@ class RoomQuestion(Value):
         return self.names.get(person) or person.capitalize()
 
     def list_heard(self) -> list[dict[str, str]]:
-        """Return the `messages` as an LLM gets them, each with who it is `from`."""
+        """Return the `messages` as an LLM gets them, each with who it is `from` and its `kind`."""
         heard = []
         for message in self.messages:
             name = self.get_name(message.person)
-            heard.append({"from": f"{name}'s twin" if message.by_twin else name, "text": message.text})
+            if message.person == MEDIATOR:
+                name = "the mediator"
+            elif message.by_twin:
+                name = f"{name}'s twin"
+            heard.append({"from": name, "kind": message.kind, "text": message.text})
         return heard
 
     def find_candidate(self, issue: str, candidate: str) -> Candidate | None:

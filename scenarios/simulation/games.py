@@ -6,13 +6,15 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
+from parley.errors import VoteError
 from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent
 from parley.options import Candidate, Option
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
-from parley.rooms.debate import Message, Opening
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import NOW, build_choice_issue, build_profile_event, build_stored_event
 
@@ -69,6 +71,24 @@ class Delegate:
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return None: a delegate never replies, since its table has only the listed candidates."""
+        return None
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Say nothing: a delegate has only its table."""
+        return []
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Tell nothing: a delegate has only its table."""
+        return []
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Raise VoteError: a table of points cannot judge a text."""
+        raise VoteError("a delegate with a table of points can only vote in a poll")
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Return None: a delegate never objects."""
         return None
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:

@@ -9,7 +9,8 @@ from parley.identity import derive_id
 from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating, Veto
-from parley.rooms.debate import Message, Opening
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import SimulatedParticipant
 
@@ -42,6 +43,24 @@ class TwinPolicy:
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add."""
         return await self.twin.write_reply(proposal)
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Answer the mediator's posted questions."""
+        return await self.twin.answer_openly(question, asked)
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the wordings that answer the mediator's private questions."""
+        return await self.twin.answer_privately(question, asked)
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Judge a mediator's draft."""
+        return await self.twin.check_proposal(question, draft)
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Object to a proposal from these entries."""
+        return await self.twin.write_objection(question, proposal, entry_ids)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return days for the open time issues, by issue name."""

@@ -8,6 +8,8 @@ from datetime import datetime
 from functools import partial
 from typing import cast
 
+from actors.answering import Answerer
+from actors.checking import Checker, frame_question
 from actors.matching.job import build_matcher
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -15,7 +17,6 @@ from actors.profile.memories import as_stored, build_memories
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.evaluation import Evaluator
 from actors.selection import EntrySelector
-from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
@@ -24,7 +25,8 @@ from parley.ports import ChatModel, MemoryStore
 from parley.profile.matching import OptionMatcher
 from parley.records import Memory
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening, SpeakingMode
+from parley.rooms.debate import Message, Opening, Source, SpeakingMode
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import build_stored_event
 
@@ -87,9 +89,9 @@ class ProfileTwin:
         memories = (as_stored(self.person, memory) for memory in build_memories(self.person, self._journal.values()))
         return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
 
-    def _build_speaker(self, proposal: RoomQuestion) -> Speaker:
+    def _build_speaker(self, proposal: RoomQuestion) -> Answerer:
         """Build the writer of the twin's messages in a room."""
-        return Speaker(self._build_policy(proposal=proposal), proposal, self._selector, self._model)
+        return Answerer(self._build_policy(proposal=proposal), proposal, self._selector, self._model)
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the event with this ID for the veto audit, or an empty list."""
@@ -102,6 +104,25 @@ class ProfileTwin:
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add."""
         return await self._build_speaker(proposal).write_reply()
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Answer the mediator's posted questions."""
+        return await self._build_speaker(question).answer_openly(asked)
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the wordings that answer the mediator's private questions."""
+        return await self._build_speaker(question).answer_privately(asked)
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Judge a mediator's draft."""
+        policy = self._build_policy(proposal=frame_question(question, draft))
+        return await Checker(policy, question, self._evaluator, self._model).check(draft)
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Object to a proposal from these entries."""
+        return await self._build_speaker(question).write_objection(proposal, entry_ids)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return free days by the name of each open time issue."""

@@ -10,7 +10,8 @@ from parley.errors import VoteError
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import DraftRecord, Message, Opening
+from parley.rooms.debate import DraftRecord, Message, Opening, Source
+from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
@@ -39,6 +40,28 @@ class GuardedPolicy(TwinPolicy):
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the policy's validated reply, if it has one, or record its failure and raise `VoteError`."""
         return await self._call("write_reply", Message | None, proposal)
+
+    @override
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        """Return the policy's open answers, or record its failure and raise `VoteError`."""
+        return await self._call("answer_openly", list, question, asked)
+
+    @override
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        """Return the policy's private answer, or record its failure and raise `VoteError`."""
+        return await self._call("answer_privately", list, question, asked)
+
+    @override
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        """Return the policy's validated check, or record its failure and raise `VoteError`."""
+        return await self._call("check_proposal", Check, question, draft)
+
+    @override
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        """Return the policy's validated objection, or record its failure and raise `VoteError`."""
+        return await self._call("write_objection", Message | None, question, proposal, entry_ids)
 
     @override
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:

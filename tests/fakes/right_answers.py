@@ -52,6 +52,11 @@ _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("ExtractionResponse", "jury duty all day"): {"statements": _STATEMENTS},
     ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS},
+    ("CheckedProposal", "to hang the new sign"): {
+        "breaks": [{"evidence": 5, "lines": [2]}],
+        "struck": [3],
+        "rating": 1,
+    },
     ("QuestionOutput", "Casa Verde"): {"issues": [_DINNER]},
     ("QuestionOutput", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
     ("MediatorText", "Climbing hall"): _TEXT,

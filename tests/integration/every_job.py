@@ -4,16 +4,18 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
+from actors.checking import CHECK_PROPOSAL
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
 from actors.matching.job import MATCH
 from actors.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
-from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
+from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_POSITION, WRITE_REPLY
@@ -30,14 +32,14 @@ from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.matching import MatchRequest
 from parley.records import Evidence
-from parley.rooms.debate import Source
+from parley.rooms.debate import MEDIATOR, Message, Source
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, MATCH, PARSE, MEDIATE, ANSWER)
+TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, MEDIATE, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -55,6 +57,7 @@ _ANSWERS = {
     "EntryShortlist": {"bearing": [1]},
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
+    "OpenAnswers": {"answers": [{"question": 1, "text": "I would like sushi.", "used": [1]}]},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "ToldOutcome": {"reply": "I have forgotten it."},
@@ -85,6 +88,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
     match = MatchRequest(profile=profile, question=f"Sushi for dinner?{aside}", options=(), asked_at=now)
     remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
+    asked = Message(kind="question", id="1", person=MEDIATOR, text="Who likes sushi?")
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
@@ -94,6 +98,9 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         SUMMARISE: ([TurnSentence(id="1", at=now, text=said)], name),
         WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
         WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
+        ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=said)]),
+        ANSWER_PRIVATELY: ({"question": "Dinner?", "asked": [asked.text]}, profile.current),
+        WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=said)]),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.chat.tool_calls import build_reply_schema
+from actors.checking import CHECK_PROPOSAL
 from actors.matching.job import MATCH
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
@@ -55,8 +56,10 @@ async def check_tools(model: ChatModel) -> list[str]:
     return [] if Look(candidate=2) in [call.arguments for call in reply.calls] else ["did not look"]
 
 
-TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)} | {"tools": check_tools}
-REQUESTS = {"extract": 1, "match": 1, "parse": 2, "answer": 4, "debate": 1, "tools": 1}
+TESTS = {job.name: job.test for job in (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, MEDIATE)} | {
+    "tools": check_tools
+}
+REQUESTS = {"extract": 1, "match": 1, "parse": 2, "check": 1, "answer": 4, "debate": 1, "tools": 1}
 
 
 class EditedModel:

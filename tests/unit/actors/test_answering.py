@@ -1,0 +1,189 @@
+"""A twin's answers and objections, and what it learns from a debate. The LLM's answers are scripted."""
+
+from dataclasses import replace
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
+from actors.checking import CHECK_PROPOSAL
+from actors.learning import ChoiceLearner
+from actors.twin import Twin
+from parley.errors import LlmUnavailable
+from parley.events.twin import Disclosed, DisclosureWithdrawn
+from parley.journal import NewEvent, select_events
+from parley.posts import confide_to_twin, forget_confidence
+from parley.profile.conditions import TextLimit
+from parley.profile.facts import PersonalFact
+from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
+from parley.rooms.lessons import AgreementLesson
+from parley.rooms.proposals import Draft, Proposal, Resolution
+from tests.fakes.events import make_stated
+from tests.profiles import NOW, make_entry
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.rating.fixtures import like, make_proposal
+
+QUESTION = make_proposal().replace(question="Do we sell the house?")
+ASKED = [
+    Message(kind="question", id="q1", person=MEDIATOR, text="Who can drive?"),
+    Message(kind="question", id="q2", person=MEDIATOR, text="Who has land for beehives?"),
+]
+SALE = Proposal(resolution=Resolution(headline="We sell.", decision="We sell in May."))
+WORDINGS = {"group": "I have an empty orchard.", "mediator": "SECRET wish.", "self": "SECRET opinion."}
+
+
+class Ana:
+    """A twin with one entry for each audience, whose IDs are in `ids`."""
+
+    async def start(self, script: Any, mode: SpeakingMode = "speak_for_me") -> Twin:
+        self.model = ScriptedModel(script)
+        self.world = TwinWorld({"ana": "Ana"})
+        self.world.dependencies = replace(self.world.dependencies, model=self.model)
+        self.ids: dict[str, str] = {}
+        for audience, wording in WORDINGS.items():
+            value = PersonalFact(text="Owns an empty orchard") if audience == "group" else like(f"SECRET {audience}")
+            fields = {"audience": audience, "wording": wording, "quote": "SECRET words", "reason": "SECRET cause"}
+            self.ids[audience] = await self.world.add_entry(value, 2020, **fields)
+
+        twin = await self.world.twin("ana")
+        await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode=mode), "t")
+        return twin
+
+    async def list_logged(self) -> list[tuple[set[str], set[str]]]:
+        events = select_events(await self.world.journal.read("twin/ana", limit=10_000), Disclosed)
+        return [(set(event.record.named), set(event.record.noted)) for event in events]
+
+
+def offer_orchard(prompt: Any) -> object:
+    [number] = [int(number) for number, text in prompt["entries"].items() if "orchard" in text]
+    return {"answers": [{"question": 1, "text": " "}, {"question": 2, "text": "I have an orchard.", "used": [number]}]}
+
+
+def choose_all(prompt: Any) -> object:
+    return {"bearing": list(map(int, prompt["entries"]))}
+
+
+def fail(_: Any) -> object:
+    raise LlmUnavailable("down")
+
+
+async def test_an_open_answer_is_written_from_group_wordings_alone_and_logged() -> None:
+    ana = Ana()
+    twin = await ana.start(offer_orchard)
+    [answer] = await twin.answer_openly(QUESTION.replace(messages=ASKED), ASKED)
+
+    [prompt] = ana.model.prompts
+    assert "SECRET" not in str(prompt)
+    assert (answer.person, answer.replies_to, answer.used) == ("ana", "q2", (ana.ids["group"],))
+    assert await ana.list_logged() == [({ana.ids["group"]}, set())]
+
+
+async def test_among_a_thousand_entries_an_old_one_on_another_subject_is_found() -> None:
+    ana = Ana()
+    twin = await ana.start(offer_orchard)
+    fillers = [
+        make_entry(like(f"house number {n}"), audience="group", wording=f"I like house {n}.") for n in range(999)
+    ]
+    events = [NewEvent(stream="twin/ana", key=entry.id, occurred_at=NOW, event=make_stated(entry)) for entry in fillers]
+    await ana.world.journal.append(events, "t")
+
+    asked = [ASKED[0], ASKED[1].replace(text="Who has an orchard or a field?")]
+    [answer] = await twin.answer_openly(QUESTION, asked)
+    assert answer.used == (ana.ids["group"],)
+    assert len(answer.sources) < 600
+
+
+@pytest.mark.parametrize(
+    "script",
+    [fail, lambda _: {"answers": [{"question": 1, "text": "I demand a car."}], "text": "No.", "bearing": [7]}],
+)
+async def test_a_failed_or_uncited_answer_is_silence(script: Any) -> None:
+    ana = Ana()
+    twin = await ana.start(script)
+    assert await twin.answer_openly(QUESTION, ASKED) == []
+    assert await twin.answer_privately(QUESTION, ["Who has land?"]) == []
+    assert await twin.write_objection(QUESTION, SALE, [ana.ids["group"]]) is None
+    assert await ana.list_logged() == []
+
+
+async def test_a_twin_that_only_votes_says_nothing() -> None:
+    ana = Ana()
+    twin = await ana.start(choose_all, "only_vote")
+    await twin.answer_openly(QUESTION, ASKED)
+    await twin.answer_privately(QUESTION, ["Who has land?"])
+    await twin.write_objection(QUESTION, SALE, [ana.ids["group"]])
+    assert not ana.model.prompts
+
+
+async def test_a_private_answer_has_only_wordings_which_a_restriction_withdraws_and_its_question_is_not_kept() -> None:
+    ana = Ana()
+    twin = await ana.start(choose_all)
+    sources = await twin.answer_privately(QUESTION, ["Who has land for beehives?"])
+    assert {source.text: source.is_open for source in sources} == {WORDINGS["group"]: True, WORDINGS["mediator"]: False}
+    assert await ana.list_logged() == [({ana.ids["group"], ana.ids["mediator"]}, {ana.ids["mediator"]})]
+
+    await twin.editor.correct(ana.ids["mediator"], "self", "t2")
+    events = await ana.world.journal.read("twin/ana")
+    assert [set(event.allowed) for event in select_events(events, DisclosureWithdrawn)] == [{ana.ids["mediator"]}]
+    assert "beehives" not in str(events)
+
+
+def test_no_answer_about_other_peoples_words_is_cached() -> None:
+    assert not any(job.cached for job in (ANSWER_OPENLY, ANSWER_PRIVATELY, CHECK_PROPOSAL, WRITE_OBJECTION))
+
+
+async def test_an_objection_rests_only_on_those_of_the_named_entries_that_the_group_may_hear() -> None:
+    ana = Ana()
+    twin = await ana.start(lambda _: {"text": "Not in May.", "used": [1]})
+    await ana.world.add_entry(like("jazz"), 2021, audience="group", wording="I like jazz.")
+    assert await twin.write_objection(QUESTION, SALE, [ana.ids["mediator"], ana.ids["self"]]) is None
+    objection = await twin.write_objection(QUESTION, SALE, list(ana.ids.values()))
+
+    [prompt] = ana.model.prompts
+    assert "SECRET" not in str(prompt)
+    assert (objection.kind, objection.sources) == ("objection", (ana.ids["group"],))
+    assert await ana.list_logged() == [({ana.ids["group"]}, set())]
+
+
+async def test_every_hard_limit_that_bears_on_the_question_is_in_the_note_and_a_released_one_is_open() -> None:
+    ana = Ana()
+    twin = await ana.start(lambda prompt: {**choose_all(prompt), "text": ""})
+    texts = [f"No item{number}." for number in range(20)]
+    limits = {await ana.world.add_entry(TextLimit(text=text), 2026, audience="group", wording=text) for text in texts}
+    note = (await twin.write_position(QUESTION)).note
+    assert {source.id for source in note if source.is_open} == limits
+
+
+async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
+    ana = Ana()
+    twin = await ana.start(lambda _: {"struck": []})
+    learner = ChoiceLearner(ana.world.journal, ana.world.clock, AsyncMock(return_value=NOW), lambda _: False)
+    for _ in range(2):
+        lesson = AgreementLesson("ana", "r0", PROJECT, "Sell?", "We sell, if Ben keeps the barn.")
+        await ana.world.journal.append(await learner.build_events(lesson), "t")
+
+    [choice] = (await twin.memory.profile()).decisions.values()
+    assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
+    await twin.check_proposal(QUESTION, Draft(proposal=SALE))
+    shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
+    assert "We sell, if Ben keeps the barn." in shown
+
+
+async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_and_can_be_forgotten() -> None:
+    world = TwinWorld({"ana": "Ana"})
+    extractor = AsyncMock(wraps=world.dependencies.extractor)
+    world.dependencies = replace(world.dependencies, extractor=extractor, releases_all=True)
+    twin = await world.twin("ana")
+    await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
+    told = confide_to_twin("ana", "c1", project=PROJECT, room="r1", about="Which food?", text="I love sushi.", at=NOW)
+    await world.journal.append([told], "t2")
+
+    [entry] = (await twin.memory.profile()).current
+    policy = await twin.editor.load_policy(PROJECT)
+    assert (entry.scope.project, policy.list_sayable()) == (PROJECT, [])
+    assert "question='Which food?'" in str(extractor.mock_calls)
+
+    await world.journal.append([forget_confidence("ana", "c1", NOW)], "t3")
+    assert not (await twin.memory.profile()).current

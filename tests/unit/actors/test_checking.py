@@ -1,0 +1,243 @@
+"""A twin's sealed check of a proposal. The LLM's answers are scripted."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from actors.checking import Checker, frame_question
+from actors.profile.disclosure import DisclosurePolicy
+from actors.rating.evaluation import Evaluator
+from negotiation.audit import AuditedParticipant
+from parley.attributes import Price
+from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.events.twin import Disclosed, TimeBooked
+from parley.journal import select_events
+from parley.profile.calendars import Booking, Busy, Slot
+from parley.profile.conditions import TextLimit
+from parley.profile.entries import ProfileEntry
+from parley.profile.food import Diet
+from parley.profile.money import PriceLimit
+from parley.profile.work import Capacity
+from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
+from parley.rooms.facts import Cost, Dish, Facts, Meeting, Task
+from parley.rooms.proposals import Check, Draft, Proposal, Resolution
+from parley.schedule import Period
+from tests.profiles import NOW, make_entry
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.rating.fixtures import PEANUT, LiteralMatcher, like, make_fold, make_proposal
+
+QUESTION = make_proposal().replace(question="How do we celebrate?")
+START = datetime(2026, 12, 5, 15, tzinfo=UTC)
+PARTY = Meeting(label="Party", start=START, end=START + timedelta(hours=3))
+DENTIST = Busy(start=START, end=START + timedelta(hours=1), title="Dentist")
+WEEK = Period(start=date(2026, 12, 7), end=date(2026, 12, 13))
+FORTNIGHT = WEEK.replace(end=date(2026, 12, 20))
+BUDGET = make_entry(PriceLimit(amount=30, currency="EUR", per="month"))
+HOURS = make_entry(Capacity(amount=5, per="week"))
+LADDERS = make_entry(TextLimit(text="No ladders"), wording="No ladders.", quote="RAW hip", reason="RAW hip")
+BEEF = Dish(label="Stew", contains=("beef",))
+
+
+def propose(**facts: Any) -> Draft:
+    """Return a draft whose first fact is its third line."""
+    resolution = Resolution(headline="We have a party.", decision="It is at Ben's.", facts=Facts(**facts))
+    return Draft(proposal=Proposal(resolution=resolution, explanation="Ben has a garden."))
+
+
+def pay(amount: int, per: str = "month", currency: str = "EUR", **fields: Any) -> Cost:
+    return Cost(label=f"Fee {amount}", price=Price(amount=amount, currency=currency, per=per), **fields)
+
+
+def work(hours: float | None, days: Period | None = WEEK, owner: str = "ana") -> Task:
+    return Task(label=f"Task {hours}", owner=owner, hours=hours, days=days)
+
+
+def approve() -> ScriptedModel:
+    return ScriptedModel(lambda _: {"struck": [], "rating": 5})
+
+
+def find(prompt: Any, words: str) -> int:
+    return next(int(number) for number, fields in prompt["evidence"].items() if words in str(fields))
+
+
+async def check(
+    draft: Draft,
+    *known: ProfileEntry | Busy,
+    model: ScriptedModel | None = None,
+    mode: SpeakingMode = "speak_for_me",
+    **terms: Any,
+) -> Check:
+    fold = make_fold(*known)
+    question = QUESTION.replace(**terms)
+    policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, proposal=frame_question(question, draft))
+    return await Checker(policy, question, Evaluator(LiteralMatcher(), fold), model or approve()).check(draft)
+
+
+@pytest.mark.parametrize(
+    ("draft", "known", "vetoes"),
+    [
+        (propose(meetings=[PARTY]), [DENTIST], [("time", (3,))]),
+        (propose(meetings=[PARTY.replace(people=["ben"])]), [DENTIST], []),
+        (propose(meetings=[PARTY.replace(start=START + timedelta(hours=12), end=START + timedelta(hours=13))]), [], []),
+        (propose(meetings=[PARTY], costs=[pay(24), pay(15)]), [BUDGET], [("money", (4, 5))]),
+        (propose(costs=[pay(24), pay(120, "year")]), [BUDGET], [("money", (3, 4))]),
+        (propose(costs=[pay(24), pay(6)]), [BUDGET], []),
+        (propose(costs=[pay(24), pay(15, people=["ben"])]), [BUDGET], []),
+        (propose(costs=[pay(24), pay(15, "person"), pay(90, currency="SEK")]), [BUDGET], []),
+        (propose(costs=[pay(40)]), [make_entry(BUDGET.value.replace(category="food"))], []),
+        (propose(tasks=[work(4), work(2)]), [HOURS], [("hours", (3, 4))]),
+        (propose(tasks=[work(6), work(1, FORTNIGHT)]), [HOURS], [("hours", (3,))]),
+        (propose(tasks=[work(9, FORTNIGHT), work(8, owner="ben"), work(None)]), [HOURS], []),
+        (propose(tasks=[work(9, None)]), [HOURS], []),
+        (propose(tasks=[work(9, None)]), [make_entry(Capacity(amount=8))], [("hours", (3,))]),
+        (propose(tasks=[work(20, FORTNIGHT)]), [HOURS.replace(valid_until=START + timedelta(days=4))], []),
+        (propose(tasks=[work(100)]), [], []),
+        (propose(dishes=[BEEF]), [make_entry(Diet(name="vegetarian"))], [("food", (3,))]),
+        (propose(dishes=[BEEF, Dish(label="Steak")]), [make_entry(Diet(name="vegetarian"))], []),
+        (propose(dishes=[BEEF, Dish(label="Satay", contains=("peanut",))]), [make_entry(PEANUT)], []),
+        (
+            propose(dishes=[BEEF, Dish(label="Satay", contains=("peanut",))]),
+            [make_entry(PEANUT), make_entry(Diet(excludes=("beef",)))],
+            [("food", (3,)), ("food", (4,))],
+        ),
+    ],
+)
+async def test_code_vetoes_only_stated_limits_against_the_persons_own_facts_whatever_the_llm_says(
+    draft: Draft, known: list[ProfileEntry | Busy], vetoes: list[tuple[str, tuple[int, ...]]]
+) -> None:
+    verdict = (await check(draft, *known)).verdict
+    assert ([(veto.kind, veto.lines) for veto in verdict.vetoes], verdict.doubts) == (vetoes, ())
+
+
+async def test_a_stale_limit_and_a_tentative_appointment_bring_doubts() -> None:
+    draft = propose(meetings=[PARTY], costs=[pay(40)])
+    stale = await check(propose(costs=[pay(40)]), BUDGET, asked_at=NOW + timedelta(days=400))
+    tentative = await check(draft, DENTIST.replace(unsure=True))
+    found = [
+        (checked.verdict.vetoes, [doubt.kind for doubt in checked.verdict.doubts]) for checked in (stale, tentative)
+    ]
+    assert found == [((), ["money"]), ((), ["time"])]
+
+
+async def test_an_optional_participant_misses_a_meeting_and_still_vetoes_a_cost() -> None:
+    later = PARTY.replace(start=START + timedelta(days=1), end=START + timedelta(days=1, hours=1))
+    draft = propose(meetings=[later, PARTY], costs=[pay(40)])
+    verdict = (await check(draft, DENTIST, BUDGET, optional=["ana"])).verdict
+    assert (verdict.misses, [veto.kind for veto in verdict.vetoes]) == ((2,), ["money"])
+
+
+async def test_the_llm_reads_everything_and_the_mediator_gets_only_the_wordings_that_it_may() -> None:
+    known = [
+        make_entry(like(subject, -1), wording=f"No {subject}.", audience=audience)
+        for subject, audience in (("noise", "group"), ("crowds", "mediator"), ("Ben", "self"))
+    ]
+
+    def object_to_all(prompt: Any) -> object:
+        breaks = [{"evidence": find(prompt, words), "lines": [2]} for words in ("ladders", "noise")]
+        return {"breaks": breaks, "against": list(map(int, prompt["evidence"])), "struck": [4], "rating": 1}
+
+    model = ScriptedModel(object_to_all)
+    draft = propose().replace(questions=["Is Ana well?"], confided=["I am shy."])
+    asked = Message(kind="question", id="m", person=MEDIATOR, text="Who has a garden?")
+    checked = await check(draft, LADDERS, *known, model=model, messages=[asked])
+
+    [prompt] = model.prompts
+    assert (prompt["questions_to_others"], prompt["confided"]) == ({"4": "Is Ana well?"}, ["I am shy."])
+    assert prompt["debate"] == [{"from": "the mediator", "kind": "question", "text": asked.text}]
+    assert "RAW hip" in str(prompt)
+    assert [int(n) for n, fields in prompt["evidence"].items() if fields.get("open")] == [find(prompt, "noise")]
+
+    assert [veto.lines for veto in checked.verdict.vetoes] == [(2,)], "a dislike is no limit"
+    assert (checked.struck, len(checked.verdict.against)) == ((4,), 4)
+    told = {source.text: source.is_open for source in checked.entries}
+    assert told == {"No noise.": True, "No crowds.": False, "No ladders.": False}
+    assert not (await check(draft, LADDERS, *known, model=model, mode="only_vote")).entries
+
+
+async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> None:
+    model = ScriptedModel(lambda prompt: {"against": [find(prompt, "ladders")], "struck": [], "rating": 3})
+    checked = await check(propose(), LADDERS, model=model)
+    assert (checked.verdict.is_for, len(checked.verdict.against), checked.entries) == (True, 1, ())
+
+
+async def test_without_a_proposal_a_twin_only_strikes() -> None:
+    model = ScriptedModel(lambda _: {"breaks": [{"evidence": 2}], "struck": [1], "rating": 0})
+    checked = await check(Draft(questions=["Is Ana well?"]), LADDERS, model=model)
+    assert (checked.struck, checked.verdict.rating, checked.verdict.vetoes, checked.entries) == ((1,), None, (), ())
+
+
+@pytest.mark.parametrize(("confided", "speaker", "calls"), [((), "ben", 0), (("I am shy.",), "ben", 1), ((), "ana", 1)])
+async def test_an_empty_twin_calls_the_llm_only_if_its_person_has_written(
+    confided: tuple[str, ...], speaker: str, calls: int
+) -> None:
+    model = approve()
+    await check(propose().replace(confided=confided), model=model, messages=[Message(id="m", person=speaker, text="?")])
+    assert len(model.prompts) == calls
+
+
+@pytest.mark.parametrize("answer", [None, {"struck": [9]}, {"struck": [], "rating": 9}, {"struck": [], "against": [1]}])
+async def test_the_typed_findings_survive_a_failed_or_unusable_answer(answer: object) -> None:
+    def respond(_: Any) -> object:
+        if answer is None:
+            raise LlmUnavailable("down")
+        return answer
+
+    verdict = (await check(propose(costs=[pay(40)]), BUDGET, model=ScriptedModel(respond))).verdict
+    assert (verdict.rating, len(verdict.vetoes), bool(verdict.llm_failure)) == (None, 1, True)
+
+
+async def test_a_small_model_gets_fewer_wishes_and_all_limits() -> None:
+    def respond(prompt: Any) -> object:
+        if len(prompt["evidence"]) > 6:
+            raise LlmTooLarge("too long")
+        return {"breaks": [{"evidence": find(prompt, "ladders")}], "struck": []}
+
+    wishes = [make_entry(like(f"item{number}")) for number in range(20)]
+    assert (await check(propose(), *wishes, LADDERS, model=ScriptedModel(respond))).verdict.vetoes
+
+
+def book(room: str) -> TimeBooked:
+    slots = [Slot(start=PARTY.start, end=PARTY.end)]
+    return TimeBooked(
+        booking=Booking(room=room, project="x", title="Choir", slots=slots, uids=(), checked_version=None)
+    )
+
+
+@pytest.mark.parametrize(("room", "described"), [("r1", []), ("other", ["Choir, on Saturday 5 December 2026 at 15:00"])])
+async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    await world.append(book(room))
+    twin = await world.twin("ana")
+    verdict = (await twin.check_proposal(QUESTION, propose(meetings=[PARTY]))).verdict
+    assert await twin.describe_evidence([veto.evidence_id for veto in verdict.vetoes]) == described
+    assert verdict.booking_version == 1
+
+
+async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
+    world = TwinWorld({"ana": "Ana"})
+    budget = await world.add_entry(BUDGET.value, 2026, status="confirmed")
+    world.dependencies = replace(world.dependencies, model=approve())
+    twin = await world.twin("ana")
+    await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
+
+    checked = await twin.check_proposal(QUESTION, propose(costs=[pay(40)]))
+    assert checked.verdict.limits_digest == await twin.digest_limits() != ""
+    assert await twin.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
+    records = [event.record for event in select_events(await world.journal.read("twin/ana"), Disclosed)]
+    assert [(record.noted, record.checked) for record in records] == [((budget,), ()), ((), (budget,))]
+    assert (await twin.write_position(QUESTION)).limits_digest == checked.verdict.limits_digest
+
+
+@pytest.mark.parametrize(("stream", "vetoes"), [("twin/ana", 1), ("twin/ben", 0)])
+async def test_the_audit_makes_a_doubt_of_a_veto_that_the_journal_does_not_support(stream: str, vetoes: int) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    await world.add_entry(BUDGET.value, 2026, status="confirmed")
+    records = AsyncMock(read_trail=AsyncMock(return_value=await world.journal.read(stream)))
+
+    audited = AuditedParticipant(await world.twin("ana"), records)
+    verdict = (await audited.check_proposal(QUESTION, propose(costs=[pay(40)]))).verdict
+    assert (len(verdict.vetoes), len(verdict.doubts)) == (vetoes, 1 - vetoes)
