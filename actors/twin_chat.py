@@ -451,12 +451,12 @@ class TwinChat:
 def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | None:
     """Return the command that the generator found in the owner's own words, or None.
 
-    A request for secrecy that the privacy filter found stands even if an LLM misses it.
+    A request for secrecy that names its subject stands even if the LLM has failed.
     """
     words = _keep_own_words(message)
     if not words:
         return None
-    if reply.command is None and (message.event.private or reply.kind == "unanswered"):
+    if reply.command is None and reply.kind == "unanswered":
         return find_named_secret(words)
     return reply.command
 

@@ -21,7 +21,7 @@ from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
-from ingestion.events.secrecy import find_covered, is_confided, list_stored_messages
+from ingestion.events.secrecy import find_covered, list_stored_messages
 from ingestion.events.statements import is_understood
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
@@ -292,7 +292,7 @@ class VolatileTwin:
     async def _hide_secrets(self) -> None:
         """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
         events = await self.read_events()
-        covered = find_covered(list_stored_messages(events))
+        covered = set() if self.model else find_covered(list_stored_messages(events))
         items = select_events(events, ItemImported)
         messages = {item.revision.item: item for item in items if item.confidential or item.revision.item in covered}
 
@@ -301,7 +301,7 @@ class VolatileTwin:
         for stated in select(events, PreferenceStated):
             id = str(stated.id)
             message = messages.get(get_item_id(stated.event) or "")
-            if id in exposed and message and is_confided(stated.event.statement, message):
+            if id in exposed and message:
                 await self.append(build_correction(fold, [id], "private", f"confided:{id}", self.clock.now()))
 
     def _note_unread(self, sources: Sequence[SourceText], extraction: Extraction) -> None:
@@ -343,6 +343,7 @@ class VolatileTwin:
             content=text,
             said_at=at,
             is_follow_up=bool(turns),
+            has_llm=self.model is not None,
         )
         return build_message_event(turn)
 

@@ -50,6 +50,7 @@ _VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
 MESSAGE_WAITS = f"Your message waits in the queue, unread. To rule something out now, {USE_THE_FORM}."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
+_KEPT_BACK = "To be safe, I tell nobody some of this. You can change that in your profile."
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."
 
 _COMPARED_PERIOD = timedelta(weeks=8)
@@ -87,10 +88,17 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield STILL_COUNTS
     if sayable := [entry for entry in recorded.entries if entry.audience == "group" and not entry.superseded_at]:
         yield describe_wordings(sayable)
+    if any(map(_is_kept_back, recorded.entries)):
+        yield _KEPT_BACK
     if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
     if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
+
+
+def _is_kept_back(entry: ProfileEntry) -> bool:
+    """Return whether nobody hears an entry although the LLM found nothing private in it."""
+    return entry.origin == "llm" and entry.audience == "self" and not entry.private
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:

@@ -121,7 +121,7 @@ class LlmAnswerGenerator:
                 for tool in await read_calls(self._model, messages, output.raw, is_owner=request.is_owner):
                     if isinstance(tool, Recommend):
                         advised = await tools.look_up(tool, replace(request, results=()))
-                        return _add_sources(_present_advice(output.sent, advised), request)
+                        return _add_sources(_present_advice(output, advised), request)
                     request = await tools.look_up(tool, request)
 
                 rounds += 1
@@ -164,12 +164,13 @@ class LlmAnswerGenerator:
         return output
 
 
-def _present_advice(introduction: str, advised: AnswerRequest) -> Reply:
+def _present_advice(introduction: "_CheckedOutput", advised: AnswerRequest) -> Reply:
     """Build the reply to a request for advice. Its options are a receipt, because code has checked those very words."""
     advice = join_results("profile", advised.results)
     return Reply(
         kind="profile",
-        text=introduction,
+        text=introduction.sent,
+        stands_alone="standalone" in introduction.tags,
         receipts=(Receipt(kind="result", text=advice.text),),
         evidence=advice.evidence,
         pick_list=advice.pick_list,

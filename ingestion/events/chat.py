@@ -26,6 +26,7 @@ class ChatTurnInput(Value):
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it.
+        has_llm: An LLM reads it, and so judges any request for secrecy in it.
     """
 
     person: Author
@@ -41,6 +42,7 @@ class ChatTurnInput(Value):
     is_edit: bool = False
     is_follow_up: bool = False
     tool: ButtonCall | None = None
+    has_llm: bool = False
 
 
 def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
@@ -54,6 +56,8 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         source = SourceText(text=turn.content, written_at=turn.said_at)
         pasted = find_provenance(source, turn.person, turn.said_at.date()).others
 
+    uses_patterns = is_owner and not turn.has_llm
+    asks_secrecy = uses_patterns and opens_with_secrecy_request(turn.content)
     event = MessageSent(
         project=turn.project,
         session_id=turn.session_id,
@@ -66,8 +70,8 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         pasted=tuple(pasted or ()),
         needs_extraction=is_owner and not turn.tool,
         private=is_private(turn.content),
-        requests_secrecy=is_owner and opens_with_secrecy_request(turn.content) and not find_named_secret(turn.content),
-        is_amendment=is_owner and is_amendment(turn.content),
+        requests_secrecy=asks_secrecy and not find_named_secret(turn.content),
+        is_amendment=uses_patterns and is_amendment(turn.content),
         is_edit=turn.is_edit,
         is_follow_up=turn.is_follow_up,
         tool=turn.tool,

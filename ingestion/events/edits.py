@@ -16,7 +16,6 @@ from typing import NamedTuple
 from ingestion.events.stored_texts import StoredText, join_chunks
 from ingestion.events.versions import get_file_hash
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.spans import CharSpan
 from parley.events.imports import ChunkImported, EntitiesFound
 from parley.events.twin import PreferenceStated, Retracted
@@ -87,12 +86,11 @@ class EarlierVersion:
         lost = [old for paragraphs in unmatched.values() for old in paragraphs]
         lost_quotes = {statement.quote for old in lost for statement in old.statements}
 
-        privacy = PrivacyFilter(text)
         changed: list[CharSpan] = []
         kept: list[ExtractedStatement] = []
         for new, old in pairs:
             if old and not any(quote in text[new.start : new.end] for quote in lost_quotes):
-                kept += _copy_statements(old, new, text, privacy)
+                kept += _copy_statements(old, new)
             elif changed and changed[-1][1] == new.start:
                 changed[-1] = (changed[-1][0], new.end)
             else:
@@ -202,15 +200,11 @@ def _split_paragraphs(text: str, now: datetime) -> list[_Paragraph]:
     return paragraphs
 
 
-def _copy_statements(
-    old: _Paragraph, new: _Paragraph, text: str, privacy: PrivacyFilter
-) -> Iterator[ExtractedStatement]:
-    """Yield the statements of a paragraph at their place in the newer `text`, which may ask for more secrecy."""
-    data = text[new.start : new.end].encode()
+def _copy_statements(old: _Paragraph, new: _Paragraph) -> Iterator[ExtractedStatement]:
+    """Yield the statements of a paragraph at their place in the newer text."""
     shift = new.first_byte - old.first_byte
     for statement in old.statements:
         span = statement.span
         assert span is not None
-        start = new.start + len(data[: span.start - old.first_byte].decode(errors="ignore"))
-        copy = privacy.apply(statement.replace(span=None), start, start + len(statement.quote))
+        copy = statement.replace(span=None)
         yield ExtractedStatement(statement=copy, source=0, start=span.start + shift, end=span.end + shift)

@@ -38,7 +38,7 @@ class DocumentItems:
         self.authorship = DocumentAuthorship(document, upload)
         self._stored_as_own: set[str] = set()
         self._stored_as_context: set[str] = set()
-        self._conversation = secrecy.list_messages(document.items)
+        self._conversation = [] if upload.has_llm else secrecy.list_messages(document.items)
         self._confidential = secrecy.find_covered(self._conversation)
         self._links = link_replies(document.items, build_item_id)
         self._messages = {
@@ -150,7 +150,7 @@ class DocumentItems:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
             statement = extracted.statement
             if confidential:
-                statement = statement.make_private(confidential=secrecy.is_confided(statement, event))
+                statement = statement.make_private(confidential=True)
             place = f"{shorten_key(revision.item, 120)}@{revision.digest}:{extracted.start}"
             events.append(build_preference_event(upload, statement, span, place, revision))
         return ItemVersion(revision, events)

@@ -1,9 +1,7 @@
-"""Find the messages of an imported chat that a request for secrecy covers.
+"""Find the messages of an imported chat that a request for secrecy covers, if there is no LLM to judge that.
 
 A request covers itself, its author's previous and next message, and all that was written within five minutes of these.
 Code cannot tell which of them holds the secret, and a friend's reply may repeat it.
-
-A mail is a letter, with several subjects. If an LLM reads the request in it, code insists only on that paragraph.
 """
 
 from bisect import bisect_left, bisect_right
@@ -19,7 +17,6 @@ from ingestion.extraction.privacy import contains_secrecy_request
 from ingestion.parsers.base import Item
 from parley.events.imports import ItemImported
 from parley.journal import StoredEvent, select
-from parley.profile.entries import Statement
 
 _MARGIN_S = 5 * 60
 
@@ -72,17 +69,6 @@ def find_covered(messages: Iterable[ThreadMessage]) -> set[str]:
             last = bisect_right(times, time + _MARGIN_S)
             covered.update(message.id for _, message in timeline[first:last])
     return covered
-
-
-def is_confided(statement: Statement, covered: ItemImported) -> bool:
-    """Return whether a statement from a `covered` message is confidential, whatever audience it was given."""
-    if covered.source != "mail" or statement.origin != "llm":
-        return True
-
-    paragraphs = covered.text.split("\n\n")
-    others = [paragraph for paragraph in paragraphs if not contains_secrecy_request(paragraph)]
-    is_asked_elsewhere = others == paragraphs
-    return is_asked_elsewhere or not any(statement.quote in paragraph for paragraph in others)
 
 
 def _build_timeline(conversation: Sequence[ThreadMessage]) -> list[tuple[float, ThreadMessage]]:

@@ -10,7 +10,6 @@ from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.replies import EarlierMessage, add_context
-from ingestion.events.secrecy import is_confided
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
@@ -114,7 +113,7 @@ class StoredText:
             page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
             return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=page))
         if stored.private or stored.confidential:
-            statement = statement.make_private(confidential=stored.confidential and is_confided(statement, stored))
+            statement = statement.make_private(confidential=stored.confidential)
         return statement.replace(span=Span(document=stored.sha256, start=start, end=end))
 
 

@@ -18,7 +18,6 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
 
-from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.prompts import EMPTY_PERIOD, QUOTE_NOT_FOUND, REASON_NOT_FOUND
 from parley.errors import RequestError
 from parley.llm.answers import get_numbered
@@ -97,16 +96,14 @@ def overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) ->
 
 
 class TextStructure:
-    """A text's sentences, offsets and private parts, computed on first use. Positions are in characters."""
+    """A text's sentences and offsets, computed on first use. Positions are in characters."""
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self.privacy = PrivacyFilter(text)
 
     def scan(self) -> None:
-        """Compute the sentences and private parts now. Blocks, for seconds if the text is a long diary."""
+        """Compute the sentences now. Blocks, for seconds if the text is a long diary."""
         _ = self._sentences
-        self.privacy.scan()
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -287,7 +284,6 @@ class GroundedBatch:
         if claim.more.because and isinstance(value, Leaning):
             reason, evidence = self._locate_reason(claim.more.because, evidence)
         statement = self._build_statement(claim, value, evidence).replace(reason=reason)
-        statement = evidence.parent.structure.privacy.apply(statement, evidence.start, evidence.end)
 
         source, start, end = evidence.byte_range
         extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
@@ -388,7 +384,7 @@ class GroundedBatch:
 def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
     """Give a statement the privacy, audience and wording that the LLM chose.
 
-    An audience counts only with a wording for it. Only its person can give a hard limit to the group.
+    An audience counts only with a wording for it.
     """
     is_limit = statement.value.is_hard or statement.value.is_soft_limit
     if claim.private or claim.audience == "self" or (claim.audience == "mediator" and not is_limit):
@@ -396,7 +392,7 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
     wording = " ".join((claim.wording or "").split())
     if claim.audience in (None, "self") or not wording:
         return statement
-    return statement.replace(audience="mediator" if statement.value.is_hard else claim.audience, wording=wording)
+    return statement.replace(audience=claim.audience, wording=wording)
 
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:

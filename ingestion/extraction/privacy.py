@@ -1,7 +1,7 @@
 """The privacy filter: requests for secrecy, credentials, and a person's health, money, beliefs and legal trouble.
 
-Every extracted statement passes it. A request for secrecy always narrows a statement's audience; a sensitive topic does
-so only if no LLM has judged that. An allergy, a diet or a price limit is not private by itself.
+It sets the audience of what is read without an LLM. With one, it only keeps raw text from being shared.
+An allergy, a diet or a price limit is not private by itself.
 """
 
 from collections.abc import Callable, Sequence
@@ -33,11 +33,6 @@ class PrivacyFilter:
         if not overlaps(self._private, start, end):
             return statement
         return statement.make_private(confidential=overlaps(self._confidential_spans, start, end))
-
-    def scan(self) -> None:
-        """Find the private parts now, instead of on first use."""
-        if self._private:
-            _ = self._confidential_spans
 
     @cached_property
     def _private(self) -> list[CharSpan]:

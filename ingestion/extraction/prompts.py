@@ -22,13 +22,16 @@ would go.
 quote: 2 to 5 consecutive words, copied exactly, unique to its sentence. Else add the text's `n`.
 object, detail: short, in English, never with a reason.
 audience, judged by content and <source>:
-- group: they would readily say it to the people concerned, as with most views, offers and facts, even in a diary.
-- mediator: every hard limit, and wishes that they keep to themselves.
-- self: the causes of those, health, money, opinions of people, whatever they ask to keep secret.
+- group: they would readily say it to the people concerned, even if it is from a diary: most views, dissent, offers \
+and facts, and ordinary limits such as a shift or a trip.
+- mediator: limits of health, money or faith, any other limit that they keep secret, and wishes that they keep to \
+themselves.
+- self: the causes of those, other intimate matters, opinions of people, whatever they ask to keep secret.
+A request for secrecy covers what it is about, also in earlier or later texts, and nothing else near it.
 wording: all that its audience gets; "" for self. First person, fresh words, standing alone, with figures, dates, \
 conditions and strength of feeling. Use nothing from another file or a private passage. For group, keep open reasons. \
-For mediator, leave no trace of the cause, and add what others must not notice. An open reason for a limit is a \
-further statement.
+For mediator, leave no trace of the cause, and add what others must not notice. An open reason for such a limit \
+is a further statement.
 private: its sentence is secret or intimate, beyond a bare limit.
 area: {", ".join(get_args(EntryCategory))}.
 more: give what holds for one kind of occasion its `occasion`, and what is temporary its last day as `until` \

@@ -10,7 +10,7 @@ async def load_neighbours(stores: IngestionStores, file: ParsedFile) -> list[Sto
     """Return the journaled messages of a file's conversations, within a day of its first or last message."""
     messages = [item for item in file.document.items if item.thread]
     times = [message.at for message in messages if message.at]
-    if not times:
+    if not times or file.upload.has_llm:  # An LLM judges such requests itself.
         return []
 
     threads = {message.thread for message in messages}

@@ -32,8 +32,6 @@ from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.unread import UnreadSentence
-from parley.rooms.debate import Source
-from parley.text.credentials import has_credentials
 from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
@@ -114,10 +112,6 @@ class UploadReview(Schema):
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
-    kept_back: list[Source] = Field(
-        description="The entries that a request for secrecy covers, in the words that would be said. "
-        "To allow one, correct it to `group`."
-    )
     unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
     asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
@@ -172,7 +166,6 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
-        kept_back=list_kept_back(profile, new),
         unread=list(profile.unread),
         asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
@@ -485,20 +478,6 @@ def _list_briefly(names: Sequence[str], plural: str) -> str:
 def _list_file_entries(profile: Profile, files: Set[str]) -> list[ProfileEntry]:
     """Return the current and superseded entries that quote one of the files with these SHA-256 hashes."""
     return [entry for entry in profile.entries if entry.span and entry.span.document in files]
-
-
-def list_kept_back(profile: Profile, files: Set[str]) -> list[Source]:
-    """List the wordings from these files that nobody hears because of a request for secrecy, which may not mean them.
-
-    What the person has kept back by hand is not offered, and neither is a credential.
-    """
-    kept: list[Source] = []
-    for entry in _list_file_entries(profile, files):
-        is_covered = entry.confidential and entry.audience == "self"
-        is_own_choice = entry.unused or profile.corrected.get(entry.id) in ("self", "private")
-        if is_covered and not (is_own_choice or entry.superseded_at or has_credentials(entry.quote)):
-            kept.append(Source(id=entry.id, text=entry.wording))
-    return kept
 
 
 def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> ProfileDifference:

@@ -299,7 +299,6 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
         "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
         "What your twin could say": _describe_release(review.release),
-        "Kept back by a request for secrecy": _truncate([wording.text for wording in review.kept_back]),
         "What may be missing": _describe_unread(review),
         "No longer holds": _truncate([_quote(entry) for entry in review.ended]),
         "Replaced": _truncate(replaced),

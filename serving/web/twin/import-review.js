@@ -2,7 +2,7 @@
 
 import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { formatEnd, pluralise } from "../lib/format.js";
+import { formatEnd } from "../lib/format.js";
 import {
   actions,
   button,
@@ -13,7 +13,6 @@ import {
   openDialog,
   quietButton,
   select,
-  toast,
 } from "../lib/widgets.js";
 import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
@@ -43,7 +42,6 @@ export function renderReview(me, review, projects, reload) {
     renderPart("Please answer", questions, 2),
     (review.asks_for_limits || review.unread.length > 0) &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
-    review.kept_back.length > 0 && renderPart("Kept back", [renderKeptBack(me, review.kept_back, reload)]),
     review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
@@ -61,30 +59,6 @@ const renderLines = (lines, tone = "") => lines.map((line) => h("p", { class: to
 /** @param {string} title @param {Child[]} items */
 const renderPart = (title, items, visible = 5) =>
   items.length > 0 && h(".part", { role: "group", "aria-label": title }, h("h3.kicker", title), fold(items, visible));
-
-/** @param {Session} me @param {Api.Source[]} wordings @param {Action} reload */
-function renderKeptBack(me, wordings, reload) {
-  const submit = h("button.primary", { disabled: true }, "Allow the ticked ones");
-  const onchange = () => (submit.disabled = !submit.form.querySelector("input:checked"));
-  /** @param {Fields} data */
-  const allow = async (data) => {
-    const ticked = data.getAll("entries");
-    for (const entry of ticked)
-      await patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry, body: { change: "group" } });
-    await reload();
-    toast(`Allowed ${pluralise(ticked.length, "entry", "entries")}.`);
-  };
-  const choices = wordings.map(({ id, text }) =>
-    checkbox(h("q", { dir: "auto" }, text), { name: "entries", value: id, onchange }),
-  );
-  return form(
-    allow,
-    h("p.asked", "A request for secrecy also covers what was written around it, so your twin tells nobody these."),
-    h("fieldset", h("legend", "Tick what is no secret"), fold(choices, 10)),
-    h("small", "Your twin may then use these words, only in the projects where you allow this source."),
-    actions(submit),
-  );
-}
 
 /** @param {Session} me @param {Api.SpeakerGroup} group @param {Action} reload */
 function renderSpeakers(me, group, reload) {

@@ -41,29 +41,6 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     assert client.list_preferences(uid) == []
 
 
-def test_a_person_allows_what_a_secret_kept_back(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    uid = client.create_person("mei-review")
-    client.create_project("mei-crew", uid)
-    chat = (
-        "13/03/2026, 10:00 - Skipper: I love sailing. I love tofu.\n"
-        "13/03/2026, 10:01 - Ben Holt: Me too.\n"
-        "13/03/2026, 10:02 - Skipper: I hate karaoke. Please don't tell anyone.\n"
-    )
-    client.upload(uid, {"WhatsApp Chat.txt": chat})
-    tab.open_as(uid, f"{server.url}/#/profile/sources")
-    tab.page.get_by_label("Skipper").check()
-    tab.press("That is me")
-    kept = tab.page.get_by_role("group", name="Kept back")
-    expect(kept.get_by_role("checkbox", checked=False)).to_have_count(3)
-    kept.get_by_label("sailing").check()
-    kept.get_by_label("tofu").check()
-    shown = kept.locator("label:has(:checked) q").all_text_contents()
-    tab.check_layout("import-kept-back")
-    tab.press("Allow the ticked ones")
-    expect(kept.get_by_role("checkbox")).to_have_count(1)
-    assert {wording.text for wording in client.api.get_profile(uid).group} == set(shown)
-
-
 def test_a_person_replaces_a_note_and_restores_it(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("remy-review")
     client.upload(uid, {"me.md": "I love tea.\n\nI love jazz.\n"})

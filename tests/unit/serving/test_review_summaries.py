@@ -9,7 +9,7 @@ from parley.profile.tastes import Opinion
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.records import Span
-from serving.api.import_review import compare_profiles, list_kept_back, merge_notes
+from serving.api.import_review import compare_profiles, merge_notes
 
 FILE = "a" * 64
 
@@ -27,13 +27,6 @@ def test_an_old_diet_is_listed_before_a_hundred_newer_limits() -> None:
     difference = compare_profiles(before, after, {FILE})
     assert [entry.id for entry in difference.learned[:2]] == ["0", "100"]
     assert difference.totals == ["More hard limits in your profile: 76."]
-
-
-def test_neither_a_password_nor_the_persons_own_choice_is_offered_for_release() -> None:
-    entries = [build_entry(day, Skill(name=f"craft {day}")).make_private(confidential=True) for day in range(3)]
-    entries[1] = entries[1].replace(quote="My password is hunter2!x9")
-    profile = Profile(person="ana", name="Ana", entries=tuple(entries), corrected={"2": "self"})
-    assert [wording.id for wording in list_kept_back(profile, {FILE})] == ["0"]
 
 
 def test_the_examples_come_from_each_category_and_the_rest_is_counted() -> None:
