@@ -58,7 +58,7 @@ from parley.profile.sources import COMMENT
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
 from parley.records import Span
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import DisclosureChange, SpeakingMode
 from parley.text.credentials import has_credentials
 
 _MAX_RATINGS = 50
@@ -549,7 +549,7 @@ class ProfileFold:
             case UnreadDismissed(fingerprints=fingerprints):
                 state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
-                state.modes[change.project] = change.mode
+                self._change_consent(change)
             case Retracted(sha256=str()):
                 _move_imported(event.ids, state, state.replaced)
                 _move_imported(event.restores, state.replaced, state)
@@ -723,6 +723,17 @@ class ProfileFold:
         state = self.state
         state.unextracted = {id: version for id, version in state.unextracted.items() if id not in ids}
         state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
+
+    def _change_consent(self, change: DisclosureChange) -> None:
+        """Store a person's mode in a project or, if their consent has ended, drop all that they allowed there."""
+        modes = self.state.modes
+        if change.mode:
+            modes[change.project] = change.mode
+            return
+
+        if modes.get(change.project) == "speak_for_me":
+            del modes[change.project]
+        self.state.sources.end_releases(change.project)
 
     def _hide_post(self, post: str) -> None:
         """Note that a post is hidden, and keep its entries back."""

@@ -33,7 +33,7 @@ class SourceState(BaseModel):
         versions: All versions of each file that has more than one.
         shared_files: The projects with which a file was shared when it was uploaded again.
         shared_sources: The uploads that were shared with a project.
-        choices: By what they cover, and then by project. That is a source, a file that follows its other versions, or
+        choices: By what they cover, and then by project. That is a source, a file that was taken back as a copy, or
             an entry that was released in 0.3.0. A source is missing until its person has answered for it.
     """
 
@@ -73,6 +73,12 @@ class SourceState(BaseModel):
                 related |= self.versions.get(file, {file})
         return {file for file in related if self.holders.get(file) != {source}}
 
+    def end_releases(self, project: str) -> None:
+        """Drop all releases to a project. Unlike taking them back, that leaves what was said. Refusals stay."""
+        for choices in self.choices.values():
+            if project in choices and choices[project].is_released:
+                del choices[project]
+
     def apply(self, stored: StoredEvent) -> None:
         """Change the state by the next event of the twin's stream."""
         match event := stored.event:
@@ -82,9 +88,7 @@ class SourceState(BaseModel):
             case FilesRepeated():
                 self._add_repetition(identify_source(stored.transaction_id), event)
             case FilesLinked(replaces=True):
-                self._inherit(event.sha256, [event.earlier])
-            case FilesLinked(replaces=False) if event.earlier in self.versions.get(event.sha256, ()):
-                self._disinherit(event.sha256)
+                self._add_version(event.sha256, [event.earlier])
             case ReleaseChanged():
                 self._change_release(event, stored.version)
             case Corrected() if event.released_to:
@@ -110,39 +114,18 @@ class SourceState(BaseModel):
         """Note that an upload holds earlier files too, whose entries are not stated again."""
         self._add_files(source, [event.sha256], event.project)
         if event.is_continuation:
-            self._inherit(event.sha256, event.files)
+            self._add_version(event.sha256, event.files)
         self._add_files(source, event.files, event.project)
         if event.project:
             for file in event.files:
                 self.shared_files.setdefault(file, set()).add(event.project)
 
-    def _inherit(self, newer: str, earlier: Collection[str]) -> None:
-        """Make a file a version of `earlier` ones, and give it the releases that all of them have now.
-
-        The person's own choice for the file stays, unless they took an earlier one back after it.
-        """
+    def _add_version(self, newer: str, earlier: Collection[str]) -> None:
+        """Make a file a version of `earlier` ones. It gets none of their releases, but is taken back with them."""
         family: set[str] = set()
         for file in (newer, *earlier):
             family |= self.versions.get(file, {file})
         self.versions |= dict.fromkeys(family, family)
-
-        of_earlier = [self._find_latest([file, *self.holders.get(file, ())]) for file in earlier]
-        chosen = self._find_latest(self.holders.get(newer, ()))
-        inherited = self.choices.setdefault(newer, {})
-        for project in set().union(*of_earlier):
-            choices = [found[project] for found in of_earlier if project in found]
-            refusals = [choice for choice in choices if not choice.is_released]
-            if refusals or (len(choices) == len(earlier) and project not in chosen):
-                candidates = [*(refusals or choices), *filter(None, [inherited.get(project)])]
-                inherited[project] = max(candidates, key=lambda choice: choice.version)
-
-    def _disinherit(self, file: str) -> None:
-        """Take back the releases that a file and its other versions had only as newer versions."""
-        for version in self.versions[file] & self.choices.keys():
-            inherited = self.choices[version]
-            self.choices[version] = {
-                project: choice.replace(is_released=False) for project, choice in inherited.items()
-            }
 
     def _keep_older_release(self, event: Corrected, version: int) -> None:
         """Release the entries of private files that the person gave to the group in 0.3.0.

@@ -218,7 +218,7 @@ def imports(team: Team) -> None:
 
 
 def membership(team: Team) -> None:
-    """Invite a guest, promote them, and see them leave."""
+    """Invite a guest, make them a member, and see them leave."""
     team.visit("put_person", by=BEN, name="Ben")
     team.visit("put_project", title="Team", members=PEOPLE)
     team.visit("change_email_settings", kinds=["decided"])
@@ -229,7 +229,8 @@ def membership(team: Team) -> None:
     team.visit("list_links")
     team.visit("preview_invitation", token=_get_secret(link["url"]))
     team.visit("join_project", by=guest, token=_get_secret(link["url"]))
-    team.visit("change_project: promote", promote=[guest])
+    team.call("put_project", title="Team", members=[*PEOPLE, guest])
+    team.visit("join_project: as a member", by=guest)
     team.visit("revoke_link", link=link["id"])
 
     team.visit("change_project: owner", owner=BEN)

@@ -152,6 +152,7 @@ class SeatStore(PostgresStore):
         """Return the ID of the link by which each guest of a room came, by their UID.
 
         Whoever was removed or declined in another room of that link is left out, until they are let in again.
+        So is whoever came by a link that was revoked.
         """
         return dict(await self._postgres.fetch_all("room_guests", stream=room_address(room)))
 

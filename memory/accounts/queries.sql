@@ -176,6 +176,7 @@ SELECT person FROM link_seat WHERE project = %(project)s AND stream = %(stream)s
 -- name: room_guests
 SELECT person, link FROM link_seat s
 WHERE stream = %(stream)s AND NOT is_turned_away
+  AND EXISTS (SELECT FROM invitation_link l WHERE l.id = s.link AND l.secret IS NOT NULL)
   AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (s.project, s.person));
 
 -- name: put_seat_request

@@ -1,7 +1,7 @@
 """A project's members, guests and invitations, and what they may access.
 
 Members can call each other's twins into rooms, which reveals preferences. People therefore join only by accepting an
-invitation, or as guests whom the owner promotes.
+invitation.
 """
 
 from collections.abc import Collection, Sequence
@@ -141,22 +141,7 @@ class MembershipStore(PostgresStore):
             cursor = await connection.execute(SQL["may_join_project"], {"id": project, "person": person, "link": link})
             if needs_invitation and await cursor.fetchone() != (True,):
                 raise RequestError("This invitation was revoked.", 404, "Ask the project's owner for a new one.")
-            await _add_members(connection, project, [person], link)
-
-        await self._postgres.run(work)
-
-    async def promote(self, project: str, people: Collection[str]) -> None:
-        """Make members of those `people` who are guests, and notify them. Raises RequestError (409) if it is full."""
-        notification = {"project": project, "stream": None, "kind": "promoted", "transaction_id": new_transaction()}
-
-        async def work(connection: Connection) -> None:
-            await connection.execute(SQL["lock_project"], {"id": project})
-            cursor = await connection.execute(SQL["guests"], {"id": project})
-            rows = await cursor.fetchall()
-            guests = [person for (person,) in rows if person in people]
-            await _add_members(connection, project, guests, None)
-            for person in guests:
-                await connection.execute(SQL["notify_person"], notification | {"recipient": person})
+            await _add_member(connection, project, person, link)
 
         await self._postgres.run(work)
 
@@ -188,16 +173,15 @@ class MembershipStore(PostgresStore):
         await self._postgres.run(work)
 
 
-async def _add_members(connection: Connection, project: str, people: Sequence[str], link: str | None) -> None:
-    """Add people to a project and delete their invitations. The caller holds the project's lock.
+async def _add_member(connection: Connection, project: str, person: str, link: str | None) -> None:
+    """Add a person to a project and delete their invitation. The caller holds the project's lock.
 
     Raises:
         RequestError: The project would have too many members (409).
     """
-    values = {"id": project, "link": link, "transaction_id": new_transaction()}
-    for person in people:
-        for statement in ("drop_invitation", "join_project"):
-            await connection.execute(SQL[statement], values | {"person": person})
+    values = {"id": project, "person": person, "link": link, "transaction_id": new_transaction()}
+    for statement in ("drop_invitation", "join_project"):
+        await connection.execute(SQL[statement], values)
 
     cursor = await connection.execute(SQL["project"], values)
     row = await cursor.fetchone()

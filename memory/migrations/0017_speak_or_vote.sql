@@ -68,3 +68,7 @@ BEGIN
     WHERE stream = address
       AND (is_asked, is_open, over_at, period) IS DISTINCT FROM (person = ANY(people), r.status = 'open', r.over_at, r.period);
 END $$;
+
+-- A guest now becomes a member only by accepting an invitation.
+DELETE FROM notification WHERE kind = 'promoted';
+UPDATE email_settings SET muted = array_remove(muted, 'promoted');

@@ -9,7 +9,6 @@ from parley.records import Value
 
 NotificationKind = Literal[
     "invited",
-    "promoted",
     "seat",
     "question",
     "proposed",

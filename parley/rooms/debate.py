@@ -208,10 +208,10 @@ class Reach(IntEnum):
 
 
 class DisclosureChange(Value):
-    """A person's choice of how their twin represents them in a project."""
+    """A person's choice of how their twin represents them in a project. Without a `mode`, their consent has ended."""
 
     project: str
-    mode: SpeakingMode
+    mode: SpeakingMode | None
 
 
 class DisclosureRecord(Value):

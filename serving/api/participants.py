@@ -17,7 +17,9 @@ from serving.api.rooms import SubmissionOut, load_own_room
 from serving.api.schema import Schema, Uid
 from serving.api.submissions.ballots import predict_ratings
 from serving.api.submissions.seats import (
+    end_consent,
     give_seat,
+    has_place,
     vacate_seat,
 )
 from serving.auth.access import Access
@@ -87,6 +89,8 @@ async def remove_participant(
 
     await services.seats.decline_request(id, uid)
     await vacate_seat(departure, id, services)
+    if uid in config.names and not await has_place(uid, config.proposal.project, services):
+        await end_consent(uid, config.proposal.project, services)
 
 
 @route("GET /rooms/{id}/ballots/{uid}", errors=[404, 409], core=True)

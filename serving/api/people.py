@@ -14,7 +14,7 @@ from serving.api.notifications import EmailSettingsOut, load_email_settings
 from serving.api.operation import operation, route
 from serving.api.projects import ProjectIn, ProjectOut, describe_project, refuse_sample
 from serving.api.schema import Schema, Uid, convert_validation_error
-from serving.api.submissions.seats import vacate_seat
+from serving.api.submissions.seats import end_consent, has_place, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
 from serving.services import Services
@@ -162,6 +162,8 @@ async def _depart(project: str, departure: Left | Removed, services: Services) -
 
     The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin.
     """
+    if await has_place(departure.person, project, services):
+        await end_consent(departure.person, project, services)
     await _leave_rooms(project, departure, services)
     await services.memberships.leave(project, departure.person, is_removed=isinstance(departure, Removed))
     await _leave_rooms(project, departure, services)  # those that they entered or opened meanwhile

@@ -59,10 +59,7 @@ class ProjectIn(Schema):
 class ProjectChangeIn(Schema):
     """A change to the roles in a project. Omitted fields are unchanged."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"promote": ["cleo"], "planners": {"bot": True}}]})
-    promote: list[PersonId] = Field(
-        [], max_length=MAX_MEMBERS, description="Guests of its rooms who become members. They are told, and can leave."
-    )
+    model_config = ConfigDict(json_schema_extra={"examples": [{"planners": {"bot": True}}]})
     planners: dict[PlannerId, bool] = Field(
         {},
         max_length=MAX_PLANNERS,
@@ -173,15 +170,12 @@ async def _summarise_project(project: Project, services: Services, access: Acces
 @route("PATCH /projects/{id}", status=204, errors=[404, 409])
 @operation(owns_project("id"))
 async def change_project(services: Services, access: Access, id: Uid, body: ProjectChangeIn) -> None:
-    """Make guests members, admit or remove planners, and hand the project over, in this order.
+    """Admit or remove planners, and hand the project over, in this order.
 
     A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also needs the role
     `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has repeated it.
     """
     await services.adapters.registry.get_project(id)
-    if body.promote:
-        await services.memberships.promote(id, body.promote)
-
     planners = PlannerStore(services.adapters.postgres)
     for planner, is_admitted in body.planners.items():
         if is_admitted:

@@ -128,8 +128,8 @@ async def release_only_to(services: Services, person: str, source: str, projects
 def explain_unreleased(person: str, source: str) -> str:
     """Tell an API caller that they have released a new source to no project, and how to change that."""
     return (
-        "You released this to no project. Your twin votes with it, but speaks from it only where an earlier version "
-        f"is released. Send `release_to`, or use PATCH /people/{person}/releases/{source}."
+        "You released this to no project. Your twin votes with it, but does not speak from it. "
+        f"Send `release_to`, or use PATCH /people/{person}/releases/{source}."
     )
 
 

@@ -18,17 +18,12 @@ from parley.records import Value
 from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom
 
-_PROMOTED = (
-    "The project's owner has made you a member. You see its notes and decisions, and its members can include your twin "
-    "in new questions. You can leave in the project's settings."
-)
 _REMOVED_FROM_PROJECT = (
     "The owner has removed you from this project. Nothing of it stays booked for you, and its decisions may no longer "
     "respect what you ruled out."
 )
 _PROJECT_WORDS = {
     "invited": ("Invited", "You are invited to this project. Your twin takes part only if you join."),
-    "promoted": ("You are now a member", _PROMOTED),
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
     "message": ("New messages", "Somebody has written in this project's conversation."),
 }
@@ -87,7 +82,7 @@ async def describe_notification(
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
-        link = f"#/projects/{notification.project}" if notification.kind in ("promoted", "message") else "#/projects"
+        link = f"#/projects/{notification.project}" if notification.kind == "message" else "#/projects"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
 
     if room is None:

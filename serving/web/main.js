@@ -90,7 +90,7 @@ async function renderView(signal) {
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   watchMode(me, name, signal);
   /** @type {Record<string, Api.MarkReadIn>} */
-  const seen = id ? { rooms: { room_id: id }, projects: { project: id, kind: "promoted" } } : {};
+  const seen = id ? { rooms: { room_id: id } } : {};
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, seen[name], signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);

@@ -56,7 +56,7 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
         assert [response for response in seen if secret in str(response)] == [], secret
 
 
-async def test_guests_and_members_cannot_question_each_others_twins_until_promoted(choir: Choir) -> None:
+async def test_guests_and_members_cannot_question_each_others_twins_until_they_join(choir: Choir) -> None:
     choir.join("gus", choir.make_link(choir.ask())).raise_for_status()
     ana = choir.uid("ana")
     gus = choir.uid("gus")
@@ -72,8 +72,12 @@ async def test_guests_and_members_cannot_question_each_others_twins_until_promot
     seat = f"/rooms/{choir.ask()}/participants/{gus}"
     assert_problem(choir["ana"].http.put(seat), 403)
 
-    choir["ana"].api.change_project(choir.id, promote=[gus])
-    assert "promoted" in choir.list_inbox("gus")
+    choir["gus"].api.change_disclosure(gus, choir.id, mode="speak_for_me")
+    project = choir["ana"].api.get_project(choir.id)
+    choir["ana"].api.put_project(choir.id, title=project.title, members=[*project.members, gus])
+    assert_problem(choir["ana"].http.put(seat), 403)
+    choir["gus"].api.join_project(choir.id, gus)
+    assert not choir["gus"].api.get_disclosure(gus, choir.id).has_chosen, "a guest's consent was for their seat"
     choir["ana"].http.put(seat).raise_for_status()
     choir["gus"].http.delete(f"{choir.path}/members/{gus}").raise_for_status()
     assert choir["ana"].room(seat.split("/")[2])["people"]["participants"] == [ana]

@@ -9,7 +9,11 @@ from negotiation.commands import TakeSeat, VacateSeat
 from negotiation.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
 from parley.errors import RequestError
+from parley.events.twin import ConsentChanged
+from parley.identity import new_transaction, twin_address
+from parley.journal import NewEvent
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import DisclosureChange
 from parley.rooms.submissions import Agreed, Joined, Left, Removed, RoomCancelled
 from serving.api.projects import require_member
 from serving.api.schema import Schema
@@ -133,3 +137,18 @@ async def vacate_seat(departure: Left | Removed, room: str, services: Services) 
     receipt = await services.rooms.submit(room, VacateSeat(departure))
     if isinstance(receipt.submission, RoomCancelled):
         await services.seats.drop_guest(room, departure.person, is_removed=isinstance(departure, Removed))
+
+
+async def has_place(person: str, project: str, services: Services) -> bool:
+    """Return whether a person is a member of a project, or a guest in one of its rooms."""
+    is_member = project in await services.adapters.registry.get_memberships(person)
+    return is_member or person in await services.memberships.list_guests(project)
+
+
+async def end_consent(person: str, project: str, services: Services) -> None:
+    """Journal that what a person allowed their twin to say in a project no longer holds. Safe to repeat."""
+    transaction = new_transaction()
+    event = ConsentChanged(change=DisclosureChange(project=project, mode=None))
+    now = services.adapters.clock.now()
+    new = NewEvent(stream=twin_address(person), key=f"consent:{transaction}", occurred_at=now, event=event)
+    await services.adapters.journal.append([new], transaction)

@@ -7,7 +7,6 @@ import { checkbox, field, form, input, quietButton, submitButton, toast } from "
 /** @type {[Api.NotificationOut["kind"], string][]} */
 const KINDS = [
   ["invited", "I am invited"],
-  ["promoted", "I am made a member of a project"],
   ["seat", "Somebody asks me for a seat"],
   ["question", "There is a question for me"],
   ["proposed", "The twins propose something, or I am asked again"],

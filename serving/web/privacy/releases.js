@@ -27,7 +27,7 @@ export const renderEffect = (listeners = `the project’s ${LISTENERS}`) =>
     h(
       "details",
       h("summary", "What if I do not tick it?"),
-      h("small", `${UNRELEASED} You can choose later. What you have allowed also holds for a file’s newer versions.`),
+      h("small", `${UNRELEASED} You can choose later.`),
     ),
   );
 
@@ -170,13 +170,13 @@ export function renderReleaseQuestion({ id, person: uid }, onAnswered) {
 
 /**
  * The field `release_to` of a form for a new source, which has no examples yet.
- * @param {Project[]} projects
+ * @param {Project[]} projects @param {string[]} ticked
  */
-export const renderReleaseField = (projects) =>
+export const renderReleaseField = (projects, ticked = []) =>
   projects.length > 0 &&
   h(
     "fieldset",
     h("legend", WHERE),
-    projects.map(({ id, title }) => checkbox(title, { name: "release_to", value: id })),
+    projects.map(({ id, title }) => checkbox(title, { name: "release_to", value: id, checked: ticked.includes(id) })),
     renderEffect(),
   );

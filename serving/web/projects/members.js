@@ -1,7 +1,7 @@
 // A project's members and guests, and what its owner can do about them.
 
 import { renderInvitationLink } from "../invitations/share.js";
-import { del, patch, path } from "../lib/api.js";
+import { del, get, patch, path, put } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { formatNames, withSearch, isSample } from "../lib/people.js";
 import {
@@ -34,7 +34,7 @@ export function renderMembers(me, project, load) {
       h("h2.kicker", "Guests"),
       renderPeople(Object.values(guests)),
       h("small", "Guests see only the rooms in which they are asked."),
-      isOwner && actions(button("Make all guests members", () => promoteGuests(project, load))),
+      isOwner && actions(button("Invite all guests to join", () => inviteGuests(project, load))),
     ],
     h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),
     h(
@@ -57,23 +57,14 @@ export const renderInviteButton = (me, { id, title }) =>
 /** @param {string[]} names */
 const renderPeople = (names) => withSearch(names, actions(names.map(personBadge)));
 
-/**
- * Only the guests who are named are promoted, even if another one arrives while the dialog is open.
- * @param {Api.ProjectDetails} project @param {Action} load
- */
-function promoteGuests({ id, guests }, load) {
-  const promote = async () => {
-    await patch("/projects/{id}", { id, body: { promote: Object.keys(guests) } });
-    toast("They are members now.");
-    await load();
-  };
-  openFormDialog(
-    "Make all guests members?",
-    promote,
-    h("p", `${formatNames(Object.values(guests))} will see this project’s notes and decisions, and can ask questions.`),
-    h("p", "Their twins can then answer your next questions. They are told, and can leave."),
-    submitButton("Make them members"),
-  );
+/** @param {Api.ProjectDetails} project @param {Action} load */
+async function inviteGuests({ id, guests }, load) {
+  // Whoever is left out is removed, so the members are read again.
+  const { title, members, invited } = await get("/projects/{id}", { id });
+  const everybody = new Set([...members, ...invited, ...Object.keys(guests)]);
+  await put("/projects/{id}", { id, body: { title, members: [...everybody] } });
+  toast("They are invited.");
+  await load();
 }
 
 /** @param {string} label @param {string[][]} people */

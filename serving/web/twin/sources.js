@@ -17,7 +17,7 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { capitalise, formatDate, formatList, formatTime, joinParts, pluralise } from "../lib/format.js";
-import { openReleases, renderReleaseField } from "../privacy/releases.js";
+import { loadReleases, openReleases, renderReleaseField } from "../privacy/releases.js";
 import { renderRereading, renderUsage } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 import { renderReview } from "./import-review.js";
@@ -161,7 +161,7 @@ function renderDropZone(me, projects, reload) {
     const sendAll = async (consent) => {
       for (const batch of splitBatches(files)) await sendBatch(batch, consent);
     };
-    return files.length && projects.length ? askConsent(files, projects, sendAll) : sendAll({});
+    return files.length && projects.length ? askConsent(me, files, projects, sendAll) : sendAll({});
   };
   /** @param {DragEvent & { currentTarget: Element }} event */
   const drag = (event) => {
@@ -189,10 +189,15 @@ function renderDropZone(me, projects, reload) {
 
 /**
  * Ask where the twin may speak from new files, or with which project to share their text instead.
- * @param {File[]} files @param {Api.ProjectSummary[]} projects @param {(consent: Consent) => unknown} send
+ * The projects are ticked to which earlier files of the same names are all released.
+ * @param {Session} me @param {File[]} files @param {Api.ProjectSummary[]} projects
+ * @param {(consent: Consent) => unknown} send
  */
-function askConsent(files, projects, send) {
-  const releases = renderReleaseField(projects);
+async function askConsent(me, files, projects, send) {
+  const sources = await loadReleases(me);
+  const earlier = files.map((file) => sources.find(({ name }) => name === file.name)?.released_to ?? []);
+  const ticked = earlier[0].filter((id) => earlier.every((released) => released.includes(id)));
+  const releases = renderReleaseField(projects, ticked);
   const onchange = () => {
     releases.disabled = Boolean(sharing.value);
     releases.hidden = releases.disabled;

@@ -403,7 +403,9 @@ def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors
 
 def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(ben := visit(), "Ben")
-    ana.http.patch(ana.project, json={"promote": [uid], "owner": uid}).raise_for_status()
+    ana.http.put(ana.project, json={"title": "Ours", "members": [ana.uid, uid]}).raise_for_status()
+    ben.put(f"{ana.project}/members/{uid}", json={}).raise_for_status()
+    ana.http.patch(ana.project, json={"owner": uid}).raise_for_status()
     bens = ben.post(f"{ana.project}/links", json={}).json()
     ben.delete(f"{ana.project}/members/{uid}").raise_for_status()  # Ana succeeds him
     expired = ana.http.post(f"{ana.project}/links", json={"days": 1e-15}).json()  # the clock stands still

@@ -1,4 +1,4 @@
-"""A guest waits for a seat, finds their room again, and is promoted and removed by the owner."""
+"""A guest waits for a seat, finds their room again, and is invited and removed by the owner."""
 
 from contextlib import closing
 
@@ -17,7 +17,7 @@ def visit(tab: Tab, choir: Choir, name: str, url: str) -> None:
     tab.page.goto(url)
 
 
-def test_a_guest_is_let_in_promoted_and_removed(server: RunningServer, tab: Tab) -> None:
+def test_a_guest_is_let_in_invited_and_removed(server: RunningServer, tab: Tab) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(others=("ben",), expected=2)
         choir.join("gus", link := choir.make_link(room), "Bach").raise_for_status()
@@ -35,8 +35,11 @@ def test_a_guest_is_let_in_promoted_and_removed(server: RunningServer, tab: Tab)
         visit(tab, choir, "ana", f"{server.url}/#{choir.path}/settings")
         tab.expect_text("You own this project")
         tab.check_layout("guests")
-        tab.press("Make all guests members")
-        tab.press("Make them members")
+        tab.press("Invite all guests to join")
+        tab.expect_text("Invited: ")
+        choir["gus"].api.join_project(choir.id, choir.uid("gus"))
+        tab.page.reload()
+        tab.expect_text("You own this project")
         expect(tab.page.get_by_role("heading", name="Guests", exact=True)).to_have_count(0)
         tab.press("Remove somebody")
         tab.page.get_by_role("combobox", name="Who").select_option(label="Gus")

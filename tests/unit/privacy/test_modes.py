@@ -50,6 +50,16 @@ async def test_with_sign_in_a_twin_says_nothing_that_it_was_told_before_its_pers
     assert [entry.wording for entry in (await load_policy(group)).list_sayable()] == ["I love sushi."]
 
 
+async def test_releases_and_the_mode_end_with_the_consent() -> None:
+    group = await Group.create(ana="I love sushi.")
+    await group.allow_everything("ana")
+    assert (await load_policy(group)).list_sayable()
+    await group.allow("ana", mode=None)
+    policy = await load_policy(group)
+    assert not policy.list_sayable()
+    assert not policy.build_overview().has_chosen
+
+
 async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere() -> None:
     group = await Group.create(ana="", ben="")
     await group.world.journal.append(build_message_events(PROJECT, POST, NOW), "t")

@@ -183,13 +183,12 @@ async def test_one_release_covers_every_sync_of_a_connection(ana: Ana) -> None:
     assert sorted(await ana.list_heard()) == [SUSHI, "Jazz!"]
 
 
-async def test_a_newer_version_keeps_the_releases_while_it_is_one(ana: Ana) -> None:
+async def test_a_newer_version_has_its_own_choice_and_is_taken_back_with_the_earlier(ana: Ana) -> None:
     await ana.read(like("sushi", SUSHI))
     await ana.group.release("ana")
     await ana.read(like("karaoke", KARAOKE), "new.md")
-    for replaces in (None, True, False, True):
-        await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=replaces))
-        assert (KARAOKE in await ana.list_heard()) == bool(replaces)
+    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
+    assert await ana.list_heard() == [SUSHI]
 
     await ana.group.release("ana", identify_source("new.md"), **{PROJECT: False})
     assert await ana.list_heard() == []
@@ -200,15 +199,6 @@ async def test_releasing_a_newer_version_does_not_release_what_it_left_out(ana: 
     await ana.read(like("sushi", SUSHI), "new.md")
     await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
     await ana.group.release("ana", identify_source("new.md"))
-    assert await ana.list_heard() == [SUSHI]
-
-
-async def test_a_newer_version_inherits_nothing_against_a_refusal(ana: Ana) -> None:
-    await ana.read(like("sushi", SUSHI))
-    await ana.read(like("karaoke", KARAOKE), "new.md")
-    await ana.group.release("ana", identify_source("new.md"), **{PROJECT: False})
-    await ana.group.release("ana")
-    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
     assert await ana.list_heard() == [SUSHI]
 
 
