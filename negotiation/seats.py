@@ -21,15 +21,15 @@ from parley.ports import Clock
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import GroupSizeChanged, Joined
 
-type Approval = Literal["given", "needed", "needed_if_full"]
-"""Whether the organiser has approved a seat, has to, or has to only if the room has its expected size."""
+type Approval = Literal["given", "not_needed", "needed", "needed_if_full"]
+"""Whether the organiser has approved a seat, need not (for a member), has to, or has to if the room is full."""
 
 SEATING_EVENTS = (RoomOpened, Submitted)
 _MAX_RETURNS = 50
 
 
 class ApprovalNeeded(Exception):
-    """The organiser must approve a seat, because the room has its expected size or the link requires it."""
+    """The organiser must approve a guest, because the room has its expected size or the link requires it."""
 
 
 class NotSeated(RequestError):

@@ -126,7 +126,7 @@ def was_removed(person: str, submissions: Iterable[Submission]) -> bool:
 
 
 def has_expected_size(config: RoomConfig) -> bool:
-    """Return whether the room has as many voters as it expects, so that a further seat needs approval."""
+    """Return whether the room has as many voters as it expects, so that a further guest needs approval."""
     return config.expected is not None and len(config.proposal.participants) >= config.expected
 
 

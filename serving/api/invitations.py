@@ -247,7 +247,9 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.is_debate_pending = view.is_debate_pending
 
     invitation.has_joined = person in config.proposal.participants
-    invitation.needs_approval = not invitation.has_joined and (link.needs_approval or has_expected_size(config))
+    is_member = person is not None and link.project in await services.adapters.registry.get_memberships(person)
+    is_new_guest = not (invitation.has_joined or is_member)
+    invitation.needs_approval = is_new_guest and (link.needs_approval or has_expected_size(config))
     invitation.is_waiting = await services.seats.find_request(config.proposal.room, person or "") is not None
 
     invitation.version = view.own.ballot_version

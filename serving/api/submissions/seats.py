@@ -8,7 +8,6 @@ from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.commands import TakeSeat, VacateSeat
 from negotiation.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
-from parley.errors import RequestError
 from parley.events.twin import ConsentChanged
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
@@ -34,7 +33,7 @@ async def take_seat(
 ) -> JoinOut:
     """Seat the holder of a room's link together with their vote, or keep both for the organiser's approval.
 
-    Approval is needed if the link requires it, or if the room has its expected size.
+    A guest needs approval if the link requires it, or if the room has its expected size.
 
     Args:
         agree: Instead of a vote, the ID of the result to which they agree. It is not kept for an approval.
@@ -44,17 +43,17 @@ async def take_seat(
     """
     registry = services.adapters.registry
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
-    is_free = await services.links.admits_freely(link.id)
+    is_member = link.project in await registry.get_memberships(person)
+    for_guests = "needed_if_full" if await services.links.admits_freely(link.id) else "needed"
     vote = body.to_command(person) if body else None
     agreement = Agreed(person=person, option=agree) if agree else None
-    command = TakeSeat(join, "needed_if_full" if is_free else "needed", vote or agreement)
+    command = TakeSeat(join, "not_needed" if is_member else for_guests, vote or agreement)
 
     try:
         receipt = await services.rooms.submit(view.id, command)
     except ApprovalNeeded:
         await _request_seat(join, body, view, services)
         return JoinOut(role="waiting", vote_counts=False)
-    is_member = link.project in await registry.get_memberships(person)
     return JoinOut(role="member" if is_member else "guest", vote_counts=receipt.id is not None)
 
 
@@ -85,27 +84,19 @@ async def _approve(room: str, request: SeatRequest, services: Services) -> None:
     await services.rooms.submit(room, TakeSeat(join, "given", vote, request.seen_version))
 
 
-async def seat_member(
-    person: str, room: str, services: Services, *, is_approved: bool, optional: bool = False, vote: VoteIn | None = None
-) -> None:
-    """Seat a member of a room's project or, if the room has its expected size, ask its organiser for a seat.
+async def seat_member(person: str, room: str, services: Services, *, is_approved: bool, optional: bool = False) -> None:
+    """Seat a member of a room's project. The expected number grows if need be.
 
     Args:
         room: The room's ID.
-        is_approved: The organiser gives the seat, so the expected number grows if need be.
+        is_approved: The organiser gives the seat, which somebody who was removed needs.
         optional: The person need not attend.
-        vote: Kept with their request, if they have to wait.
 
     Raises:
-        RequestError: The room is full or cancelled, or the seat now awaits approval (409).
+        RequestError: The room is full or cancelled, or the person was removed from it (409).
     """
-    view = await services.rooms.view(room)
     join = Joined(person=person, name=(await services.adapters.registry.get_person(person)).name, optional=optional)
-    try:
-        await services.rooms.submit(room, TakeSeat(join, "given" if is_approved else "needed_if_full"))
-    except ApprovalNeeded:
-        await _request_seat(join, vote, view, services)
-        raise RequestError("All seats are taken.", 409, "The organiser has been asked to let you in.") from None
+    await services.rooms.submit(room, TakeSeat(join, "given" if is_approved else "not_needed"))
 
 
 async def _request_seat(join: Joined, vote: VoteIn | None, view: RoomView, services: Services) -> None:

@@ -63,7 +63,7 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     except NotSeated:
         if not await _may_seat_self(uid, id, services):
             raise
-        await seat_member(uid, id, services, is_approved=False, vote=body)
+        await seat_member(uid, id, services, is_approved=False)
         receipt = await services.rooms.submit(id, command, reopen_as=role)
     return SubmissionOut(id=receipt.id)
 

@@ -144,6 +144,9 @@ async def test_the_last_seat_is_given_once(group: Group, rooms: Rooms, room: str
             await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), vote=CastVote("dev", option="Sushi")))
     assert await list_choices(group, "dev") == []
 
+    await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), "not_needed"))  # as a member
+    assert (await group.get_history(room)).get_config().expected == 4
+
 
 @pytest.mark.parametrize(("role", "refusal"), [(None, "is closed"), ("guest", "may not reopen")])
 async def test_a_vote_that_a_closing_overtakes_is_judged_again(
