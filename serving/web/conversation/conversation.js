@@ -3,6 +3,7 @@
 import { h, redraw } from "../lib/dom.js";
 import { formatTime } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
+import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, field, form, hue, openFormDialog, quietButton } from "../lib/widgets.js";
 
 const MAX_LENGTH = 4000;
@@ -74,7 +75,7 @@ function renderMessage(message, colour, answered, controls) {
         !is_withdrawn && controls,
       ),
       replies_to && renderReference(answered),
-      text && renderMarkdown(text),
+      text && (voice === "twin" ? renderMarkdown(text) : renderTypedText(text)),
     ),
   );
 }

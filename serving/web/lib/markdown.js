@@ -1,4 +1,4 @@
-// Markdown for answers, messages and records. The server parses it, and its tokens become elements:
+// Markdown for what an LLM wrote. The server parses it, and its tokens become elements:
 // no HTML is ever parsed, and nothing is loaded.
 
 import { fill, findAll, h } from "./dom.js";

@@ -24,7 +24,7 @@ export function renderHeadline(state) {
   const times = new Set(listChosen(state).map((candidate) => describeTime(candidate, state)));
   return [
     isProposed(state) && (isMediated || !voted.length) && h("p.kicker", "The twins propose"),
-    h("h2.headline", { dir: "auto" }, renderInlineMarkdown(record.headline)),
+    h("h2.headline", { dir: "auto" }, isMediated ? renderInlineMarkdown(record.headline) : record.headline),
     (isMediated || state.status !== "open") && h("p.count", { dir: "auto" }, record.count), // It may name a red line.
     renderForYou(for_you),
     !state.isParticipant && [...times].map((time) => h("p", capitalise(time))),
@@ -46,7 +46,7 @@ export function renderOutcome(state) {
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
-    record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
+    record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map((section) => renderSection(section, record)),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
@@ -66,7 +66,7 @@ export function renderReasons(state) {
   const isStated = record.sections.some(({ lines }) => lines.includes(assumption));
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
-    record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
+    record.sections.filter(({ name }) => REASONS.includes(name)).map((section) => renderSection(section, record)),
     mayReverse && !isStated && h("p", h("small", assumption)),
     actions(
       Boolean(record.count || record.sections.length) && quietButton("Download the record", saveRecord),
@@ -75,9 +75,9 @@ export function renderReasons(state) {
   ];
 }
 
-/** @param {Api.RecordSection} section */
-function renderSection({ name, title, lines }) {
-  const items = lines.map((line) => h("li", { dir: "auto" }, renderInlineMarkdown(line)));
+/** Code's lines quote people, so they are no Markdown. @param {Api.RecordSection} section @param {Room["record"]} record */
+function renderSection({ name, title, lines }, { written_by }) {
+  const items = lines.map((line) => h("li", { dir: "auto" }, written_by === "mediator" ? renderInlineMarkdown(line) : line));
   return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
 }
 

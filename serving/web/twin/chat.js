@@ -3,7 +3,8 @@
 import { sendOnEnter } from "../conversation/conversation.js";
 import { Problem, get, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
-import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
+import { waitForMarkdown } from "../lib/markdown.js";
+import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
 import { renderAnswer, renderUnfinishedText } from "./answer.js";
 import { createScroller } from "./scroller.js";
@@ -35,7 +36,7 @@ export async function chatView({ me, id, signal }) {
   const addMessage = (message) => {
     const answer = h("article.answer", { "aria-label": "Your twin" });
     greeting.hidden = true;
-    log.append(h(".message", renderMarkdown(message)), answer);
+    log.append(h(".message", renderTypedText(message)), answer);
     return showWhenFormatted((content, isBusy) => {
       answer.ariaBusy = isBusy ? "true" : null;
       scroller.follow(answer, () => fill(answer, avatar(me.name), content));

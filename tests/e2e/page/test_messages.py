@@ -8,27 +8,20 @@ from tests.e2e.server import ApiClient, RunningServer
 MARKDOWN = """Bring **gloves**, see https://example.org/list.
 - a spade
 - `twine`
-That is all: <img src=x> ![plan](https://example.org/plan.png) [run](javascript:alert(1)) [go](#/account)"""
+That is all: <img src=x> ![plan](https://example.org/plan.png) [run](javascript:alert(1)) [go](#/account)
+[](https://example.org/ "Only the twins would read this")"""
 
 
-def test_markdown_is_rendered_without_html_pictures_or_scripts(
-    server: RunningServer, client: ApiClient, tab: Tab
-) -> None:
+def test_a_persons_words_are_shown_as_typed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-markdown", {"pia-md": {}, "rex-md": {}})
     room = client.decide("page-markdown", "Tea or coffee?", people, wait_for_people=True)["room_id"]
     client.api.post_room_message(room, person=people[0], text=MARKDOWN)
     tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
-    message = tab.page.locator(".speech .markdown", has_text="gloves")
-    expect(message.locator("strong")).to_have_text("gloves")
-    expect(message.locator("li")).to_have_text(["a spade", "twine"])
-    expect(message.locator("a")).to_have_text(["https://example.org/list", "plan"])
+    message = tab.page.locator(".speech .typed", has_text="gloves")
+    expect(message).to_have_text(MARKDOWN)
+    addresses = ["https://example.org/list", "https://example.org/plan.png", "https://example.org/"]
+    expect(message.locator("a")).to_have_text(addresses)
     expect(message.locator("img")).to_have_count(0)
-    expect(message).to_contain_text("<img src=x>")
-
-    tab.page.route("**/markdown", lambda route: route.fulfill(body="cut off"))
-    tab.page.reload()
-    expect(message).to_have_css("opacity", "1")
-    expect(message).to_contain_text("Bring **gloves**")
 
 
 def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
