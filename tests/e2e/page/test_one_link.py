@@ -138,7 +138,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     assert wait_for(lambda: list_invited_days(mail), "the calendar invitation arrives") == ["Thursday"]
     inspect(rob, "decided")
 
-    ask_second_question(nina)
+    ask_second_question(nina, [omar, pia, rob])
     laptop = open_phone(nina.page.url)
     laptop.type("E-mail address", "omar@example.org")
     inspect(laptop, "sign-in")
@@ -302,12 +302,19 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     inspect(organiser, "reopened")
 
 
-def ask_second_question(tab: Tab) -> None:
-    """Make the guests members, and ask a question on which the twins have a view."""
+def ask_second_question(tab: Tab, guests: list[Tab]) -> None:
+    """Have the guests join, and ask a question on which the twins have a view."""
     tab.follow("All rooms")
     tab.switch_to("Settings")
-    tab.press("Make all guests members")
-    tab.press("Make them members")
+    tab.press("Invite all guests to join")
+    tab.expect_text("Invited: ")
+    for guest in guests:
+        room = guest.page.url
+        guest.page.goto(f"{room.partition('#')[0]}#/projects")
+        guest.press("Join")
+        expect(guest.page.get_by_text("You are invited to")).to_have_count(0)
+        guest.page.goto(room)
+    tab.page.reload()
     tab.type("What shall we decide?", "Cinema on Thursday or Saturday?")
     inspect(tab, "project")
     tab.press("Continue")
