@@ -592,7 +592,6 @@ class EmailSettingsOut(Model):
     kinds: list[
         Literal[
             "invited",
-            "promoted",
             "seat",
             "question",
             "proposed",
@@ -1274,7 +1273,6 @@ class NotificationOut(Model):
     id: int
     kind: Literal[
         "invited",
-        "promoted",
         "seat",
         "question",
         "proposed",
@@ -2642,10 +2640,6 @@ class UploadReview(Model):
     """The most important entries, hard limits first."""
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
-    kept_back: list[parley.rooms.debate.Source]
-    """The entries that a request for secrecy covers, in the words that would be said. To allow one, correct it to
-    `group`.
-    """
     unread: list[UnreadSentence]
     """Passages that the LLM failed to read, or that restate a limit."""
     asks_for_limits: bool

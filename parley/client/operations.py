@@ -191,7 +191,6 @@ class Operations:
         kinds: Sequence[
             Literal[
                 "invited",
-                "promoted",
                 "seat",
                 "question",
                 "proposed",
@@ -257,7 +256,6 @@ class Operations:
         project: str | None = NOT_GIVEN,
         kind: Literal[
             "invited",
-            "promoted",
             "seat",
             "question",
             "proposed",
@@ -376,14 +374,9 @@ class Operations:
 
     @operation("PATCH", "/projects/{id}")
     def change_project(
-        self,
-        id: str,
-        *,
-        promote: Sequence[str] = NOT_GIVEN,
-        planners: Mapping[str, bool] = NOT_GIVEN,
-        owner: str | None = NOT_GIVEN,
+        self, id: str, *, planners: Mapping[str, bool] = NOT_GIVEN, owner: str | None = NOT_GIVEN
     ) -> None:
-        """Make guests members, admit or remove planners, and hand the project over, in this order.
+        """Admit or remove planners, and hand the project over, in this order.
 
         A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also
         needs the role `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has

@@ -24,11 +24,7 @@ export const renderEffect = (listeners = `the project’s ${LISTENERS}`) =>
   h(
     ".stack.release-effect",
     h("small", `With a tick, ${listeners} may hear your views from it. ${HELD_BACK}`),
-    h(
-      "details",
-      h("summary", "What if I do not tick it?"),
-      h("small", `${UNRELEASED} You can choose later.`),
-    ),
+    h("details", h("summary", "What if I do not tick it?"), h("small", `${UNRELEASED} You can choose later.`)),
   );
 
 /**

@@ -46,7 +46,9 @@ export function renderOutcome(state) {
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
-    record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map((section) => renderSection(section, record)),
+    record.sections
+      .filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section))
+      .map((section) => renderSection(section, record)),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
@@ -77,7 +79,9 @@ export function renderReasons(state) {
 
 /** Code's lines quote people, so they are no Markdown. @param {Api.RecordSection} section @param {Room["record"]} record */
 function renderSection({ name, title, lines }, { written_by }) {
-  const items = lines.map((line) => h("li", { dir: "auto" }, written_by === "mediator" ? renderInlineMarkdown(line) : line));
+  const items = lines.map((line) =>
+    h("li", { dir: "auto" }, written_by === "mediator" ? renderInlineMarkdown(line) : line),
+  );
   return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
 }
 

@@ -3,17 +3,7 @@
 import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatEnd } from "../lib/format.js";
-import {
-  actions,
-  button,
-  checkbox,
-  field,
-  fold,
-  form,
-  openDialog,
-  quietButton,
-  select,
-} from "../lib/widgets.js";
+import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
 import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
 import { renderQuote } from "./evidence.js";
