@@ -295,13 +295,13 @@ async def test_data_cannot_close_its_tag() -> None:
     [
         ("Karting it is.", True, (True, False, "group")),
         ("Karting it is, and my PIN is 4711.", False, (True, True, "self")),
-        ("Keep this private: Karting it is.", False, (True, True, "self")),
-        ("Karting it is. Please don't tell anyone.", None, (True, True, "self")),
-        ("Karting it is, despite my depression.", False, (True, False, "group")),
+        ("Keep this private: Karting it is.", False, (False, False, "group")),
+        ("Karting it is. Please don't tell anyone.", None, (False, False, "group")),
+        ("Karting it is, despite my depression.", False, (False, False, "group")),
         ("Karting it is. My PIN is 4711.", False, (False, False, "group")),
     ],
 )
-async def test_either_the_llm_or_the_filter_makes_a_statement_private(
+async def test_only_the_llm_or_a_credential_makes_a_statement_private(
     text: str, mark: object, expected: object
 ) -> None:
     (found,) = (

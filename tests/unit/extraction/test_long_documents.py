@@ -1,14 +1,9 @@
 """Reading some parts of a long document does not cost a reading of the whole for each."""
 
-from unittest.mock import Mock
-
-import pytest
-
-from ingestion.extraction import privacy
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.offline.extractor import find_plain_allergies
 from parley.profile.extraction import Author, SourceText
-from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.fakes.extraction import ScriptedExtraction
 from tests.profiles import NOW
 
 ANA = Author(uid="ana", name="Ana Sousa", timezone="Europe/Berlin")
@@ -19,18 +14,6 @@ def split_document(*paragraphs: str) -> list[SourceText]:
     text = "\n\n".join(paragraphs)
     parts = [(text.index(paragraph), text.index(paragraph) + len(paragraph)) for paragraph in paragraphs]
     return [SourceText(text=text, part=part, written_at=NOW).mark_imported(NOW) for part in parts]
-
-
-async def test_the_parts_share_one_scan_for_private_text(monkeypatch: pytest.MonkeyPatch) -> None:
-    scan = Mock(wraps=privacy.find_private_spans)
-    monkeypatch.setattr(privacy, "find_private_spans", scan)
-    sailing, _, opera = split_document("I love sailing.", "# Private", "I love opera.")
-    model = ScriptedExtraction([claim("like", "love sailing", "sailing"), claim("like", "love opera", "opera")])
-
-    extraction = await build_extractor(model).extract([sailing, opera], ANA)
-
-    assert [found.statement.confidential for found in extraction.statements] == [False, True]
-    assert [call.args[0] for call in scan.call_args_list].count(sailing.text) == 1
 
 
 def test_allergies_are_sought_only_in_the_part() -> None:

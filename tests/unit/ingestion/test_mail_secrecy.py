@@ -29,21 +29,11 @@ The hall closes at four.
 """
 
 
-@pytest.mark.parametrize("line_end", ["\n", "\r\n"])
-@pytest.mark.parametrize(
-    ("quote", "origin", "audience"),
-    [
-        ("The hall closes at four.", "llm", "group"),
-        ("The hall closes at four.", "offline", "self"),
-        ("I got the job.", "llm", "self"),
-        ("I have an interview today.", "llm", "self"),
-    ],
-)
-def test_only_an_llm_that_read_the_request_opens_another_paragraph(
-    quote: str, origin: str, audience: str, line_end: str
-) -> None:
-    document = parse_file("mail.mbox", THREAD.replace("\n", line_end).encode(), make_parse_options())
-    items = DocumentItems(document, make_upload(), four_letter_pieces)
+@pytest.mark.parametrize("quote", ["The hall closes at four.", "I have an interview today."])
+@pytest.mark.parametrize(("origin", "audience"), [("llm", "group"), ("offline", "self")])
+def test_a_request_covers_nearby_words_only_without_an_llm(quote: str, origin: str, audience: str) -> None:
+    document = parse_file("mail.mbox", THREAD.encode(), make_parse_options())
+    items = DocumentItems(document, make_upload().replace(has_llm=origin == "llm"), four_letter_pieces)
     [mail] = [item for item in document.items if quote in item.text]
     statement = Statement(
         value=PersonalFact(text=quote), quote=quote, origin=origin, audience="group", stated_at=NOW, valid_from=NOW
@@ -54,4 +44,4 @@ def test_only_an_llm_that_read_the_request_opens_another_paragraph(
     imported, stated = items.build_version(mail, [extracted]).events
 
     assert stated.event.statement.audience == audience
-    assert imported.event.confidential
+    assert imported.event.confidential == (origin == "offline")

@@ -105,3 +105,8 @@ def test_reported_speech_is_attributed_to_others(line: str) -> None:
 def test_self_quotation_stays_own() -> None:
     new = build_message_event(turn("person", "As I said: I live in Porto."))
     assert not new.event.pasted
+
+
+def test_with_an_llm_no_pattern_takes_a_message_for_a_request_for_secrecy() -> None:
+    asks = turn("person", "Please don't tell anyone.").replace(has_llm=True)
+    assert not build_message_event(asks).event.requests_secrecy

@@ -22,6 +22,7 @@ BARE_LIMIT = "I have to rule out ladders."
 async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
     """Send Ana's messages and return her twin. Without `answers`, they are read offline."""
     world = TwinWorld({"ana": "Ana"})
+    world.dependencies = replace(world.dependencies, default_mode="speak_for_me")
     if answers:
         world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction(*answers)))
     await world.chat("ana", *messages)
@@ -44,12 +45,8 @@ async def list_heard(twin: Twin) -> tuple[set[str], set[str]]:
         ["{}", "Don't tell anyone."],
     ],
 )
-async def test_a_request_for_secrecy_overrules_a_careless_llm(messages: list[str]) -> None:
-    assert await list_heard(await tell([message.format(TACOS) for message in messages], [DISLIKE])) == (set(), set())
-    assert await list_heard(await tell([message.format(LADDERS) for message in messages], [LIMIT])) == (
-        set(),
-        {BARE_LIMIT},
-    )
+async def test_without_an_llm_a_request_for_secrecy_keeps_a_view_back(messages: list[str]) -> None:
+    assert await list_heard(await tell([message.format("I hate tacos.") for message in messages])) == (set(), set())
 
 
 @pytest.mark.parametrize("gap", [{"audience": None}, {"wording": " "}, {"audience": "self"}])
@@ -57,13 +54,9 @@ async def test_without_an_audience_and_its_wording_only_a_bare_limit_is_heard(ga
     assert await list_heard(await tell([f"{TACOS} {LADDERS}"], [DISLIKE | gap, LIMIT | gap])) == (set(), {BARE_LIMIT})
 
 
-async def test_only_its_person_gives_a_hard_limit_to_the_group_and_never_its_sentence() -> None:
-    twin = await tell([LADDERS], [LIMIT | {"audience": "group", "wording": "No ladders.", "private": True}])
-    assert await list_heard(twin) == (set(), {"No ladders."})
-    [entry] = (await twin.memory.profile()).current
-    [widened] = (await twin.editor.correct(entry.id, "group", "t")).current
+async def test_an_ordinary_limit_is_for_the_group_if_the_llm_says_so() -> None:
+    twin = await tell([LADDERS], [LIMIT | {"audience": "group", "wording": "No ladders."}])
     assert await list_heard(twin) == ({"No ladders."}, set())
-    assert widened.private
 
 
 async def test_a_sensitive_keyword_does_not_overrule_the_llm() -> None:

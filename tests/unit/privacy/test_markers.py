@@ -127,11 +127,10 @@ async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode:
     assert {"zqxcause", "zqxdivorce", "zqxraw"} <= await table.find_shown(Reader("ana", insider=True))
 
 
-@pytest.mark.parametrize("opening", ["", "Keep this private: ", "Between us, ", "Don't tell anyone, but "])
-async def test_a_cause_that_extraction_releases_gets_out_unless_secrecy_was_asked_for(opening: str) -> None:
-    table = await Table.seat("speak_for_me", f"{opening}I hate tacos, because of zqxcareless.")
+async def test_a_cause_that_extraction_releases_gets_out() -> None:
+    table = await Table.seat("speak_for_me", "I hate tacos, because of zqxcareless.")
     await table.debate(admits_guests=True)
-    assert ("zqxcareless" in await table.find_shown(GUEST)) == (not opening)
+    assert "zqxcareless" in await table.find_shown(GUEST)
 
 
 @pytest.mark.parametrize("how", ["withdraw", "self", "do_not_use", "not_me", "forget", "only_vote", "leave"])

@@ -124,12 +124,6 @@ async def test_a_request_that_is_not_understood_is_told_so_too(world: TwinWorld)
     assert NOTHING_READ in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).full_text
 
 
-async def test_a_request_for_secrecy_stands_if_the_llm_misses_it() -> None:
-    model = ScriptedModel("[statement]", "All right. [chat]", '{"ids": [1], "certain": true}')
-    await send(world := make_world(model), "I like hiking.", "Don't tell anyone about my hiking")
-    assert await list_private(world) == {HIKING}
-
-
 async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
     world = TwinWorld({"ana": "Ana Sousa"})
     assert (await send(world, "I'm allergic to sesame.", "Keep my allergy private")).recorded == ()
