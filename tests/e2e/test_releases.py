@@ -77,10 +77,10 @@ def test_a_release_says_when_no_new_position_follows(office: Office) -> None:
     assert api.list_releases(office.ana)[-1].released_to == [office.project]
 
 
-def test_a_continued_export_keeps_its_releases_but_nothing_beside_it_gets_them(office: Office) -> None:
+def test_a_continued_export_has_its_own_choice(office: Office) -> None:
     office.upload(export_chat("karaoke", "sushi"), is_released=True)
     newer = office.upload(export_chat("karaoke", "sushi", "jazz") | {"diary.md": "I love chess."})
-    assert office.list_briefed() == ["karaoke", "sushi", "jazz"]
+    assert office.list_briefed() == ["karaoke", "sushi"]
 
     office.client.api.change_release(office.ana, newer, projects={office.project: False})
     assert office.list_briefed() == []
