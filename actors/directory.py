@@ -34,6 +34,7 @@ _ROOM_METHODS = (
     Twin.write_reply,
     Twin.propose_days,
     Twin.cast_ballot,
+    Twin.digest_limits,
 )
 _BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, Twin.find_conflicts, Twin.brief)
 """What a room or a project asks of all its twins at once."""
@@ -185,5 +186,6 @@ class TwinHandle:
     write_objection = Forwarded(Twin.write_objection)
     propose_days = Forwarded(Twin.propose_days)
     cast_ballot = Forwarded(Twin.cast_ballot)
+    digest_limits = Forwarded(Twin.digest_limits)
     observe = Forwarded(TwinMemory.observe)
     restore_linked_ends = Forwarded(TwinMemory.restore_linked_ends)

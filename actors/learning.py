@@ -10,7 +10,7 @@ from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.options import MEDIATED, Candidate
+from parley.options import Candidate
 from parley.ports import Clock
 from parley.profile.answers import record_answer
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
@@ -109,11 +109,7 @@ class ChoiceLearner:
                 continue
 
             subject = f"{room}#{issue.name}"
-            if lesson.why is None:
-                why = await self._recall_reason(uid, subject)
-            else:
-                why = "" if events else lesson.why
-
+            why = "" if events else lesson.why
             task = f"{issue.name}: " if issue.subject_kind == "task" else ""
             rated = (
                 rate_option(task + candidate.label, score, lesson.expected.get((issue.name, candidate.id)))
@@ -127,7 +123,6 @@ class ChoiceLearner:
                 why=why,
                 goal=issue.goal,
                 is_secret=proposal.is_secret,
-                is_agreement=lesson.is_agreement,
             )
             events += await self.build_choice_events(uid, decision)
         return events
@@ -162,8 +157,7 @@ class ChoiceLearner:
         """Build retractions for the issues that the vote `before` scored and its replacement omits."""
         submission = lesson.given
         proposal = lesson.proposal
-        covered_all = any(mark.issue == MEDIATED for mark in before.marks)
-        scored = [issue for issue in proposal.issues if covered_all or _score_candidates(before, issue, lesson)]
+        scored = [issue for issue in proposal.issues if _score_candidates(before, issue, lesson)]
         omitted = {
             f"{room_address(proposal.room)}#{issue.name}"
             for issue in scored
@@ -196,13 +190,6 @@ class ChoiceLearner:
         found = await self._journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
         return [choice for choice in found if choice.event.decision.subject == subject]
 
-    async def _recall_reason(self, uid: str, subject: str) -> str:
-        """Return the reason for a person's standing choice on one matter, or "" if there is none."""
-        choices = await self._list_choices(uid, subject)
-        if choices and await self._is_still_valid(choices[-1]):
-            return choices[-1].event.decision.why
-        return ""
-
     async def _is_still_valid(self, choice: NewEvent) -> bool:
         """Return whether a stored choice has been neither retracted nor ended by its person."""
         trail = await self._journal.read_trail(str(choice.id))
@@ -226,9 +213,6 @@ def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue, lesson: 
 
     A candidate gets the score of its own mark, or else of the best scored option that contains it. Failing both, it
     gets `NOT_CHOSEN_SCORE` if the issue takes one candidate and another was chosen.
-
-    The mediator's own candidates are left out until they are adopted, because a withdrawal could not take them from
-    other people's twins.
     """
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
@@ -242,8 +226,5 @@ def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue, lesson: 
                 scores |= {candidate.id: by_option[option.id] for candidate in choice.candidates}
 
     scores |= {mark.candidate: mark.score for mark in marks}
-    lasting = [
-        candidate for candidate in issue.candidates if not candidate.is_mediated or candidate.id in lesson.adopted
-    ]
-    candidates = (*lasting, *submission.proposed.get(issue.name, ()))
+    candidates = (*issue.candidates, *submission.proposed.get(issue.name, ()))
     return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}

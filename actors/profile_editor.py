@@ -20,7 +20,6 @@ from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import ask_about_links, read_answer
 from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
-from actors.rating.ballot import select_listed
 from actors.rating.conflicts import may_conflict_on_occasion
 from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
@@ -290,7 +289,7 @@ class ProfileEditor:
         occasions = None
         if proposal and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
             shown = proposal.replace(context=(), description="") if is_guest else proposal
-            occasions = await judge_occasions(self._fold.profile, select_listed(shown), self._dependencies.model)
+            occasions = await judge_occasions(self._fold.profile, shown, self._dependencies.model)
         return self._build_policy(project, proposal, occasions, is_guest=is_guest)
 
     def _build_policy(

@@ -86,7 +86,7 @@ class EntrySelector:
     async def list_searches(self, proposal: RoomQuestion) -> list[str]:
         """Return what to search for in a room: its question, project and options, and what an LLM wrote for them."""
         subjects = [subject.original for issue in proposal.issues for subject in issue.list_subjects()]
-        options = list(dict.fromkeys(subject.description for subject in subjects if not subject.is_mediated))
+        options = list(dict.fromkeys(subject.description for subject in subjects))
         written = proposal.searches or await self.write_searches(proposal.question, options)
         return [proposal.question, proposal.description, *join_searches(options), *join_searches(written)]
 

@@ -1,4 +1,4 @@
-"""What a twin says in a room: a position, a confidential note and a reply.
+"""What a twin says in a room: a position, a confidential note and, in a poll, further options.
 
 Other people read these words. So a prompt here holds nothing of the person but the wordings of their `group` entries
 and their own posts, and the note is a choice among wordings. Without an LLM, a position consists of those wordings.
@@ -12,16 +12,16 @@ from itertools import chain
 
 from actors.matching.offline import find_likes, rate_option, select_candidates
 from actors.profile.disclosure import DisclosurePolicy
-from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
+from actors.prompts import POSITION_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
 from actors.relevance import SHORTLIST, ask_with_fitting
-from actors.selection import EntrySelector, join_searches
+from actors.selection import EntrySelector
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
-from parley.options import REFUSED_BELOW, Candidate
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.description import join_phrases
 from parley.profile.entries import ProfileEntry
@@ -30,7 +30,7 @@ from parley.profile.lines import add_date, sort_by_date
 from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Preference
 from parley.records import Value
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, CandidateStance, Message, MessageKind, Opening, RedLine, Source
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, CandidateStance, Message, MessageKind, Opening, Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.schedule import load_zone
@@ -52,16 +52,15 @@ class Speech(Value):
 
     text: str
     used: tuple[int, ...] = ()
-    reserve: tuple[int, ...] = ()
 
 
 async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
-    """Have the LLM write a position or a reply from numbered entries. The text is empty if it has nothing to say."""
+    """Have the LLM write a message from numbered entries. The text is empty if it has nothing to say."""
     numbered = {number: source.text for number, source in enumerate(sources, 1)}
 
     def read(speech: Speech) -> Speech:
         """Return the LLM's speech. Raises ValueError if it is too long, or cites no entry or an unknown one."""
-        require_numbers((*speech.used, *speech.reserve), numbered, "entry")
+        require_numbers(speech.used, numbered, "entry")
         if speech.text.strip() and not speech.used:
             raise ValueError("list the entries that you `used`, or leave the text empty")
         if len(speech.text) > MAX_MESSAGE_LENGTH:
@@ -73,7 +72,7 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sour
 
 
 WRITE_POSITION = Job("debate", llm=_write)
-WRITE_REPLY = Job("debate", llm=_write, cached=False)
+WRITE_TURN = Job("debate", llm=_write, cached=False)
 
 
 async def _log_nothing(ids: Collection[str]) -> None:
@@ -120,46 +119,16 @@ class Speaker:
             return opening.replace(llm_failure=error.failure)
 
     async def write_reply(self) -> Message | None:
-        """Reply to the others' messages in the room or, offline, propose the person's likes for its open issues.
+        """Propose the person's likes for the open issues without an LLM, and log the sources.
 
-        The sources are logged. Return None if the twin may not speak unasked, has nothing to add, or the LLM fails.
+        Return None if the twin may not speak unasked, or has nothing to add.
         """
         if not self._speaks_freely:
             return None
-        if self.model is None:
-            proposed, liked = self._propose_likes(self._entries)
-            await self.log_sources(liked)
-            return self._build_message("reply", _word_proposed(proposed, self._entries), liked, proposed)
 
-        person = self.policy.profile.person
-        raised = [message.text for message in self.proposal.messages if message.person != person]
-        if not (raised and self._has_more_to_say()):
-            return None
-        searches = await self.selector.list_searches(self.proposal)
-        selected = await self.selector.select(self._entries, [*searches, *join_searches(raised)])
-
-        data = self._build_prompt_data(debate=self.proposal.list_heard())
-        write = partial(WRITE_REPLY.run, self.model, REPLY_PROMPT, data)
-        try:
-            return await ask_with_fitting(partial(self._speak, "reply", write), selected)
-        except LlmError as error:
-            log.warning("a twin does not reply", extra={"error": type(error).__name__})
-            return None
-
-    def _has_more_to_say(self) -> bool:
-        """Return whether the twin has an entry or a post that it has not voiced here, and that may answer the others.
-
-        The writer of its position has said which could answer other twins. What people write cannot be foreseen.
-        """
-        person = self.policy.profile.person
-        own = [message for message in self.proposal.messages if message.person == person]
-        others = [message for message in self.proposal.messages if message.person != person]
-        unvoiced = {source.id for source in (*self._entries, *self.policy.posts)}
-        unvoiced -= {id for message in own for id in message.cited}
-
-        if all(message.by_twin for message in others):
-            unvoiced &= {id for message in own for id in message.reserve}
-        return bool(unvoiced)
+        proposed, liked = self._propose_likes(self._entries)
+        await self.log_sources(liked)
+        return self._build_message("reply", _word_proposed(proposed, self._entries), liked, proposed)
 
     @property
     def _speaks_freely(self) -> bool:
@@ -186,9 +155,8 @@ class Speaker:
             return None
 
         used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
-        reserve = [source.id for number, source in enumerate(read, 1) if number in speech.reserve]
         await self.log_sources(used)
-        return message.replace(used=used, reserve=reserve)
+        return message.replace(used=used)
 
     def _build_message(
         self,
@@ -292,21 +260,13 @@ class Speaker:
         return build_bare_request(self.policy.profile, self.proposal)
 
     async def _compile_position(self, opening: Opening) -> Opening:
-        """Add a position and its red lines to an opening without an LLM, by joining the relevant entries' wordings."""
-        rated: set[str] = set()
-        refused: dict[str, list[tuple[str, str]]] = {}  # issue names and candidate IDs, by entry ID
-        for issue, candidate, estimate in self._rate_listed(self._entries):
-            rated.update(estimate.evidence)
-            is_firm = estimate.basis == "stated" and estimate.score < REFUSED_BELOW
-            is_imposed = issue.commits(opening.person, candidate) and not issue.has_avoidable_items
-            if is_firm and is_imposed and issue.subject_kind == "option":
-                refused.setdefault(estimate.evidence[0], []).append((issue.name, candidate.id))
-
+        """Add a position to an opening without an LLM, by joining the relevant entries' wordings."""
+        rated = {id for _, _, estimate in self._rate_listed(self._entries) for id in estimate.evidence}
         proposed, liked = self._propose_likes(self._entries)
         used = {*rated, *liked}
         entries = [entry for entry in self._entries if entry.id in used or self._names_topic(entry)]
         entries = [entry for entry in entries if not self._is_given_up(entry)]
-        entries.sort(key=lambda entry: (entry.id not in refused, entry.id not in rated))
+        entries.sort(key=lambda entry: entry.id not in rated)
 
         said = _fit(list(map(_word_entry, entries)), _MAX_STATEMENT_CHARS)
         sources = [*(source.id for source in said), *liked]
@@ -314,15 +274,10 @@ class Speaker:
 
         sentences = dict.fromkeys(source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said)
         text = " ".join([*sentences, _word_proposed(proposed, self._entries)]).strip()
-        red_lines = [
-            RedLine(person=opening.person, message="", words=source.text, parts=tuple(refused[source.id]))
-            for source in said
-            if source.id in refused
-        ]
         position = self._build_message("position", text, sources, proposed)
         if position:
             position = position.replace(stances=self._list_stances(said))
-        return opening.replace(position=position, red_lines=red_lines)
+        return opening.replace(position=position)
 
     def _list_stances(self, said: Sequence[Source]) -> list[CandidateStance]:
         """List the candidates that these statements are plainly for or against. A guess takes no side."""

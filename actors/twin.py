@@ -18,8 +18,8 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
-from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
-from actors.rating.conflicts import ConflictChecker, digest_stated_limits, drop_plain_views
+from actors.rating.ballot import Cast, cast_ballot, propose_days
+from actors.rating.conflicts import ConflictChecker, digest_limits, digest_stated_limits, drop_plain_views
 from actors.rating.evaluation import Evaluator
 from actors.rating.faithfulness import replay_votes
 from actors.rating.recommendation import check_unused
@@ -344,9 +344,8 @@ class Twin:
         return [describe_evidence(profile, id) for id in ids]
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Return the reply to the proposal's messages, if any, after journaling its sources. Raises VoteError."""
+        """Propose the person's likes for the open issues, if any, after journaling the sources. Raises VoteError."""
         async with self._enter_room(proposal) as policy:
-            await self._load_posts(policy, proposal)
             return await self._build_speaker(policy, proposal).write_reply()
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
@@ -354,18 +353,18 @@ class Twin:
         async with self._enter_room(proposal) as policy:
             return await asyncio.to_thread(propose_days, policy.profile, proposal)
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate every candidate and the mediator's proposal, and strike the `lines` that misstate or expose the person.
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        """Rate every candidate.
 
         The explanations, and which entries were used, are journaled. Raises VoteError.
         """
-        await self.memory.read_ahead_of_queue()
+        limits_version = await self.digest_limits()
         reading = await self.memory.check_reading()
         async with self._enter_room(proposal) as policy:
-            ballot, explanations, checked = await self._rate_options(policy, proposal, lines)
+            ballot, explanations, checked = await self._rate_options(policy, proposal)
             await self._save_explanations(proposal, policy, explanations)
             await self._log_disclosure(self._build_disclosure(proposal).replace(checked=checked))
-        return _add_reading(ballot, reading, proposal)
+        return _add_reading(ballot.replace(limits_version=limits_version), reading, proposal)
 
     async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, for the server's use. Nothing is logged."""
@@ -381,6 +380,18 @@ class Twin:
             return await self._conflicts.find_causes(policy.profile, query)
 
     async def digest_limits(self) -> str:
+        """Return a hash that changes with all that can rule an option out: limits, appointments and unread text.
+
+        Waiting messages are read first, because one may state a limit.
+        """
+        await self.memory.read_ahead_of_queue()
+        reading = await self.memory.check_reading()
+        profile = await self.memory.profile()
+        stated = digest_stated_limits(profile, self._fold.state.forgotten_answers)
+        unread = profile.has_unread, bool(reading.unread), reading.is_running
+        return derive_id("all_limits", stated, digest_limits(profile), unread).hex
+
+    async def digest_stated_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
@@ -425,13 +436,13 @@ class Twin:
         if self._dependencies.model:  # Offline, a twin speaks only from entries.
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
 
-    async def _rate_options(self, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Cast:
+    async def _rate_options(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Cast:
         """Fill in a ballot without journaling it. With an LLM, a member's twin first reads the project's messages."""
         if self._dependencies.model and not policy.is_guest:
-            policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
+            policy.conversation = await self.memory.retrieval.shared.search_messages(proposal)
         if any(id not in policy.whole.by_id for id in proposal.cited):
             await self._load_posts(policy, proposal)
-        return await cast_ballot(self._evaluator, policy, proposal, lines)
+        return await cast_ballot(self._evaluator, policy, proposal)
 
     async def _load_explained(self, room: str) -> Explained | None:
         """Return the latest explanations of a room's ballot, or None if there are none since the twin last forgot."""

@@ -68,7 +68,6 @@ _VERBS = {
 _BALLOT_TEXTS: dict[CastBy, str] = {
     "twin": "{name}'s twin, not {name} in person, favoured {options}",
     "person": "{name} voted for {options}",
-    "agreement": "{name} agreed to {options}",
     "both": "{name} answered in part, and with their twin's ratings that favoured {options}",
 }
 

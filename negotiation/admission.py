@@ -5,7 +5,6 @@ from datetime import datetime
 
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
-from negotiation.options.opinions import list_targets
 from negotiation.outcomes.responses import find_response, is_asked_again
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
@@ -74,9 +73,6 @@ def _derive_key(history: RoomHistory, submission: Submission) -> str:
 
     The count tells a retry from a return to an earlier answer. Raises RequestError (409) if it has reached the limit.
     """
-    if isinstance(submission, PassRequested):
-        return f"pass:{len(history.debate.passes)}:{bool(submission.person)}"
-
     earlier = len(history.list_submitted(submission.person, submission.kind))
     if earlier >= _MAX_SUBMISSIONS and not isinstance(submission, Left | Removed):  # Nobody can use up their removal.
         problem = f"The limit of {_MAX_SUBMISSIONS} submissions is reached."
@@ -106,13 +102,13 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Agreed(person=person):
             return find_response(history, person) != "agreed"
         case BallotAccepted(person=person, question="", is_delegated=False):  # the ballot may show more by now
-            offered = [target for option in history.last_count.options for target in list_targets(option)]
+            offered = [target for option in history.last_count.options for target in option.parts]
             return not OwnVote(person, history.get_submissions()).has_accepted(offered)
         case BallotAccepted(person=person):
             return not OwnVote(person, history.get_submissions()).has_delegated
         case CandidateAnswer(question=question):
             return question not in history.get_submissions().answered_questions
-        case PassRequested():  # Its key makes the requests during one pass share the next.
+        case PassRequested():
             return True
         case IssuesReviewed():
             return not history.get_submissions().has_confirmed_context

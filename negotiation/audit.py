@@ -88,20 +88,23 @@ class AuditedParticipant:
         """Return the twin's days, which need no audit."""
         return await self._participant.propose_days(proposal)
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+    async def digest_limits(self) -> str:
+        """Return the twin's hash of its person's limits."""
+        return await self._participant.digest_limits()
+
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the twin's ballot with unsupported vetoes struck."""
-        ballot = await self._participant.cast_ballot(proposal, lines)
+        ballot = await self._participant.cast_ballot(proposal)
         self._evidence.clear()
 
         ratings = []
         for issue in ballot.ratings:
             audited = [await self._audit_rating(rating) for rating in issue.ratings]
             ratings.append(issue.replace(ratings=audited))
-        mediated = ballot.mediated and await self._audit_rating(ballot.mediated)
         clashes = [await self._audit_clash(clash) for clash in ballot.clashes]
 
         vetoed_since = max((evidence.known_since for evidence in self._evidence.values() if evidence), default=None)
-        return ballot.replace(ratings=ratings, mediated=mediated, clashes=clashes, vetoed_since=vetoed_since)
+        return ballot.replace(ratings=ratings, clashes=clashes, vetoed_since=vetoed_since)
 
     async def _audit_rating(self, rating: Rating) -> Rating:
         """Return the rating with an unknown limit for each veto that is only assumed, or is struck as unsupported."""

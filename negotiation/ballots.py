@@ -2,10 +2,8 @@
 
 from negotiation.people.ballot_form import (
     BallotForm,
-    BallotProposal,
     BallotSection,
     Ratings,
-    find_mediated_answer,
     list_standing_marks,
 )
 from negotiation.people.ballot_paper import BallotPaper
@@ -14,7 +12,6 @@ from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
-from parley.rooms.question import format_option
 from parley.rooms.submissions import CandidateAnswer, Submission
 
 
@@ -62,28 +59,6 @@ def fill_ballot(history: RoomHistory, person: str | None, predicted: Ratings | N
     own = OwnVote(person, submissions)
     settled = {target: own.drop_confirmed(target, rating) for target, rating in ratings.items()}
     return form.list_sections(marks, settled, ruled_out)
-
-
-def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
-    """Return the mediator's proposal with any answer of the person's, or None if no proposal is on the ballot."""
-    paper = build_ballot_paper(history)
-    option = paper.mediated
-    if option is None:
-        return None
-
-    answer = None
-    in_doubt = False
-    counted = history.last_count.counted.get(person or "")
-    if counted and (rating := counted.find_rating(option.id)):
-        answer = find_mediated_answer(OwnVote(counted.person, history.get_submissions()), rating)
-        in_doubt = rating.status == "unknown"
-    return BallotProposal(
-        id=option.id,
-        label=format_option(option, paper.issues),
-        wording=option.wording,
-        answer=answer,
-        in_doubt=in_doubt,
-    )
 
 
 def check_version(history: RoomHistory, version: int | None) -> None:

@@ -3,10 +3,8 @@
 import logging
 from collections.abc import Awaitable, Callable, Collection
 
-from negotiation.comments import find_next_pass
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, book_result
-from negotiation.lessons import list_closing_lessons
 from negotiation.lifecycle import find_close_reason, list_lasting_questions
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
@@ -18,10 +16,9 @@ from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEven
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
-from parley.ports import Learner
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PassRequested
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left
 from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
@@ -31,16 +28,11 @@ _OUTAGE_POLL_S = 30.0
 
 
 async def commit_result(
-    journal: RoomJournal,
-    result: Result,
-    members: Collection[str],
-    count: Count | None = None,
-    learner: Learner | None = None,
+    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None
 ) -> None:
     """Write a round's result with the room's summary, after what has changed in its `count`.
 
-    One that closes the room commits together with the bookings and memories of `members`, and with what the
-    `learner` has their twins learn.
+    One that closes the room commits together with the bookings and memories of `members`.
 
     Raises:
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
@@ -62,9 +54,6 @@ async def commit_result(
     related = book_result(history, final, members)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
-    if learner:
-        for lesson in list_closing_lessons(history, final.winner, members):
-            related += await learner.build_events(lesson)
 
     try:
         await journal.write(add_summary(closing, history, now), related=related)
@@ -72,7 +61,7 @@ async def commit_result(
         await journal.catch_up()
         if history.has_new_submissions:
             raise RoundSuperseded from conflict
-        await commit_result(journal, result, members, learner=learner)
+        await commit_result(journal, result, members)
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict
@@ -112,23 +101,18 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
 
 
 async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None) -> None:
-    """Record that the deadline, a pass or the retry of a count is due, or else set the alarm for what comes next."""
+    """Record that the deadline or the retry of a count is due, or else set the alarm for what comes next."""
     history = journal.history
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
-    pass_at = find_next_pass(history)
-    next_at = retry_at or pass_at  # After a failure, the pass waits for a count that succeeds.
 
-    if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):
+    if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
         if await journal.set_alarm(deadline):
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
-    elif next_at is None:
+    elif retry_at is None:
         await journal.clear_alarm()
-    elif await journal.set_alarm(next_at):
-        if retry_at is None:
-            author = history.debate.list_unheard_comments()[-1].person
-            await journal.write(Submitted(submission=PassRequested(person=author)))
-        elif history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
+    elif await journal.set_alarm(retry_at):
+        if history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
             await journal.set_alarm(retry_at, _OUTAGE_POLL_S)
         else:
             await journal.write(Submitted(submission=CountRetried()))

@@ -11,7 +11,7 @@ from typing import override
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
 from negotiation.messages import write_comment, write_hiding, write_note
-from negotiation.people.ballot_form import BallotAnswer, CardAnswer, Ratings, mark_mediated
+from negotiation.people.ballot_form import BallotAnswer, Ratings
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.seats import Approval, is_needed, require_seat, require_speaker
 from negotiation.state import RoomHistory
@@ -71,7 +71,6 @@ class CastVote(RoomCommand):
         scores: From 0 to 5, by option ID or label.
         answers: The ballot, by issue name and option ID.
         ideas: A new option, by issue name.
-        proposal: The answer to the mediator's proposal with the ID `proposal_id`, or else to the one that stands.
         version: That of the ballot which they saw. It is refused if the options have been edited since.
         why: The reason. It is for their twin alone, unless `post_why` makes it a comment, which the twin learns from.
     """
@@ -81,8 +80,6 @@ class CastVote(RoomCommand):
     scores: Mapping[str, float] = field(default_factory=dict)
     answers: Mapping[str, Mapping[str, BallotAnswer]] = field(default_factory=dict)
     ideas: Mapping[str, str] = field(default_factory=dict)
-    proposal: CardAnswer | None = None
-    proposal_id: str | None = None
     version: int | None = None
     why: str | None = None
     post_why: bool = False
@@ -103,11 +100,6 @@ class CastVote(RoomCommand):
         else:
             vote = paper.parse_vote(self.person, self.option, self.scores)
 
-        if self.proposal:
-            if paper.mediated is None or self.proposal_id not in (None, paper.mediated.id):
-                raise RequestError("That proposal is not on the ballot.", 409, "Reload the ballot, and vote again.")
-            vote = vote.replace(marks=[*vote.marks, *mark_mediated(paper.mediated.id, self.proposal)])
-
         why = (self.why or "").strip()
         comment = write_comment(history, self.person, why) if self.post_why and why else None
         return RoomInput(
@@ -117,7 +109,7 @@ class CastVote(RoomCommand):
 
 @dataclass(frozen=True)
 class Agree(RoomCommand):
-    """A participant's own yes to the option with this `result_id`. It is refused unless that leads."""
+    """A participant's own yes to the proposal with this ID. A poll refuses it."""
 
     person: str
     option: str
@@ -149,13 +141,11 @@ class AcceptBallot(RoomCommand):
     Attributes:
         version: That of the ballot which they saw. It is refused if the options have been edited since.
         predicted: The ratings that they were shown, if their twin has yet to cast its ballot.
-        proposal_id: That of the mediator's proposal on it, or "" for none. It is refused if there is another by now.
     """
 
     person: str
     version: int | None = None
     predicted: Ratings | None = None
-    proposal_id: str | None = None
 
     @override
     def read(self, history: RoomHistory) -> RoomInput | None:
@@ -164,9 +154,6 @@ class AcceptBallot(RoomCommand):
         if history.status != "open":
             return None
 
-        proposal = build_ballot_paper(history).mediated
-        if proposal and self.proposal_id not in (None, proposal.id):
-            raise RequestError("There is a new proposal on the ballot.", 409, "Reload the ballot, and answer again.")
         check_filled(history, self.person, self.predicted)
         return RoomInput(BallotAccepted(person=self.person))
 
@@ -233,7 +220,7 @@ class HideMessage(RoomCommand):
 
 @dataclass(frozen=True)
 class RequestPass(RoomCommand):
-    """A participant, or the organiser, asks the twins to debate again."""
+    """A participant, or the organiser, asks the twins to debate again. A poll refuses it."""
 
     person: str | None
     is_organiser: bool = False

@@ -29,6 +29,7 @@ from parley.rooms.config import (
     MAX_ASSIGNEES,
     MAX_PARTICIPANTS,
     WEEK_S,
+    Mode,
     RoomConfig,
     RoomTerms,
     check_deadline,
@@ -110,9 +111,11 @@ def build_room_config(
     check_deadline(request.closes_at, environment.asked_at)
 
     has_llm_failed = environment.model is not None and parsed.parsed_by == "rules"
+    proposal = _build_question(request, environment, parse_request, parsed)
     config = RoomConfig(
-        proposal=_build_question(request, environment, parse_request, parsed),
-        **request.model_dump(include=set(RoomTerms.model_fields)),
+        proposal=proposal,
+        **request.model_dump(include=RoomTerms.model_fields.keys() - {"mode"}),
+        mode=choose_mode(request.mode, proposal, has_llm=environment.model is not None),
         rule=request.rule or "star",
         quorum=_resolve_quorum(request),
         answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
@@ -130,6 +133,23 @@ def build_room_config(
     if request.seed is not None:
         return config
     return config.replace(seed=int(config.hash[:12], 16))
+
+
+def choose_mode(requested: Mode | None, proposal: RoomQuestion, *, has_llm: bool) -> Mode:
+    """Return whether a room is a debate or a poll. A debate needs an LLM, and cannot be secret."""
+    if proposal.is_secret or not has_llm:
+        return "poll"
+    if requested:
+        return requested
+
+    is_put_to_link = proposal.admits_guests and not proposal.open_issues
+    return "poll" if is_put_to_link or all(map(_offers_only_times, proposal.issues)) else "debate"
+
+
+def _offers_only_times(issue: Issue) -> bool:
+    """Return whether an issue chooses a time, and nothing else with it."""
+    choices = (candidate for candidate in issue.candidates if candidate.is_choice)
+    return issue.offers_times and all(candidate.is_only_a_time(issue.subject_kind) for candidate in choices)
 
 
 def _compute_time_factor(issues: Sequence[Issue]) -> int:

@@ -14,12 +14,11 @@ from parley.context import ContextCheck
 from parley.identity import derive_id
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
-from parley.options import MEDIATED, Candidate, Option
+from parley.options import Candidate, Option
 from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Member, PendingCheck, PendingReason, Question, QuestionPart
 from parley.rooms.question import NIGHT_EVIDENCE
 
-_MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "limit": "It may conflict with one of your limits.",
     "unrated": "Your twin got no answer from the LLM.",
@@ -75,8 +74,7 @@ class Confirmations:
             if ballot and ballot.has_unread:
                 yield PendingCheck(kind="unread", person=person)
 
-        winner = self._ending.winner
-        if self._inputs.config.unused and winner and not winner.wording:  # A proposal is written to meet them.
+        if self._inputs.config.unused and self._ending.winner:
             yield PendingCheck(kind="unused")
         if any(check.status == "unknown" for check in context) and not self._submissions.has_confirmed_context:
             yield PendingCheck(kind="context")
@@ -84,11 +82,7 @@ class Confirmations:
     def list_questions(self) -> list[Question]:
         """Return at most one question per person: about the result, an added time, or a disputed veto of theirs."""
         questions = {person: self._build_question(person, parts) for person, parts in self._parts.items() if parts}
-        for question in (
-            *self._ask_about_added_times(),
-            *self._ask_about_vetoed_proposal(),
-            *self._ask_about_disputed_vetoes(),
-        ):
+        for question in (*self._ask_about_added_times(), *self._ask_about_disputed_vetoes()):
             questions.setdefault(question.person, question)
         return list(questions.values())
 
@@ -126,11 +120,7 @@ class Confirmations:
             cleared = own.get_consent((issue.name, candidate.id), option.id).doubts
             if left := joint | ((self._find_unknown(person, issue, candidate) | gaps) - cleared):
                 parts.append(self._build_part(issue, candidate, left))
-        if not option.wording:
-            return parts
-
-        doubts.update(gaps - own.get_consent((MEDIATED, option.id)).doubts, *(part.evidence for part in parts))
-        return [build_mediated_part(option.id, doubts)] if doubts else []
+        return parts
 
     def _list_commitments(self, person: str, option: Option) -> Iterator[tuple[Issue, Candidate]]:
         """Yield an option's parts that commit the person, and a set's optional items that may break their limits."""
@@ -234,7 +224,7 @@ class Confirmations:
             }
 
             for candidate in sorted(issue.candidates, key=lambda listed: -totals[listed.id]):
-                if candidate.is_mediated or (issue.name, candidate.id) in ineligible:
+                if (issue.name, candidate.id) in ineligible:
                     continue
 
                 vetoers = opinions.list_vetoers(issue, candidate.id)
@@ -247,16 +237,6 @@ class Confirmations:
                         part = self._build_part(issue, candidate, rating.unknown_limits)
                         yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
-    def _ask_about_vetoed_proposal(self) -> Iterator[Question]:
-        """Ask those whose twins veto the mediator's proposal, if all of these vetoes are disputed."""
-        mediated = self._inputs.proposal.mediated
-        ratings = self._inputs.collect_ratings(mediated) if mediated else {}
-        if all(rating.is_disputed for rating in ratings.values() if rating.veto):
-            for person, rating in ratings.items():
-                if rating.veto and person in self._votes:
-                    part = build_mediated_part(rating.option, rating.unknown_limits)
-                    yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
-
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Collection[str]) -> QuestionPart:
         """Build the part of a question that asks about a candidate, citing the evidence with these IDs."""
         label = issue.find_subject(candidate).label
@@ -268,17 +248,9 @@ def derive_question_id(*key: str | int) -> str:
     return derive_id("question", *key).hex[:16]
 
 
-def build_mediated_part(option: str, doubts: Collection[str]) -> QuestionPart:
-    """Build the part of a question that asks about the mediator's proposal.
-
-    It has none of the mediator's words, which a withdrawal may hide.
-    """
-    return QuestionPart(issue=MEDIATED, candidate=option, label=_MEDIATED_LABEL, evidence=tuple(sorted(doubts)))
-
-
 def name_part(part: QuestionPart) -> str:
-    """Return a part's label for a sentence: in quotation marks, unless it is the mediator's proposal."""
-    return part.label if part.issue == MEDIATED else f"“{part.label}”"
+    """Return a part's label for a sentence, in quotation marks."""
+    return f"“{part.label}”"
 
 
 def _is_in_doubt(rating: Rating) -> bool:

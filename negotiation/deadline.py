@@ -68,6 +68,11 @@ def is_closing(history: RoomHistory) -> bool:
     return bool(history.list_since_closing(CloseRequested)) or has_noted_deadline(history)
 
 
+def may_add_options(history: RoomHistory) -> bool:
+    """Return whether twins may add options. People would never see one that is added as their room closes."""
+    return not (history.get_config().wait_for_people and is_closing(history))
+
+
 def find_llm_time(history: RoomHistory, now: datetime) -> float:
     """Return for how many seconds a count that starts `now` may wait for the LLM.
 

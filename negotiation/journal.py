@@ -244,7 +244,7 @@ def build_submission_events(
 
     reopens = any(isinstance(step, Reopened) for step in admitted)
     events = _release_bookings(history, submission, reopens=reopens)
-    if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
+    if isinstance(submission, Left) and (history.conversation.contributions or not history.is_settled):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
 

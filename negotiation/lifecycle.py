@@ -7,10 +7,8 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 from collections.abc import Collection
 from datetime import datetime
 
-from negotiation.comments import find_next_pass
 from negotiation.deadline import find_deadline, has_noted_deadline
 from negotiation.options.opinions import Opinions, has_passed
-from negotiation.outcomes.responses import find_leader
 from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
@@ -51,7 +49,7 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
     if has_noted_deadline(history):
         return "deadline"
 
-    if result.waiting_for or find_next_pass(history):
+    if result.waiting_for:
         return None
     if not history.get_config().wait_for_people:
         return "twins"
@@ -105,7 +103,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
     if isinstance(submission, PassRequested):
-        _check_pass(history, submission)
+        _check_pass(history)
     if submission.kind == "note" and not _takes_note(history, now):
         raise RequestError("The room takes no note from you now.", 409, "Send it while the room is open.")
 
@@ -136,14 +134,12 @@ def _check_guests(history: RoomHistory) -> None:
         )
 
 
-def _check_pass(history: RoomHistory, request: PassRequested) -> None:
-    """Raise RequestError (409) if the room cannot hold another pass of the debate on this request."""
+def _check_pass(history: RoomHistory) -> None:
+    """Raise RequestError (409) unless the room is an open debate."""
     if not history.get_config().has_debate:
         raise RequestError("A poll has no debate.", 409, "Vote, or write a comment.")
     if history.status != "open":
         raise RequestError("The twins debate only while the room is open.", 409, "Confirm or reopen it first.")
-    if request.person and not history.debate.passes_left:
-        raise RequestError("The twins have debated three times.", 409, "Ask the organiser to start another debate.")
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
@@ -164,7 +160,7 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     A comment costs its author's ballot, so the room counts what their twin learns from it before it closes by itself.
 
     Raises:
-        RequestError: Voting has ended, or an agreement is not to what leads (409).
+        RequestError: Voting has ended, or there is nothing to agree to (409).
     """
     if submission.kind == "comment" and not _has_voting_ended(history, now):
         return [ProfileChanged(person=submission.person), submission]
@@ -173,20 +169,16 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     if _has_voting_ended(history, now):
         raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
     if isinstance(submission, Agreed):
-        _check_agreement(history, submission)
+        _check_agreement(history)
     return [] if isinstance(submission, Reopened) else [submission]
 
 
-def _check_agreement(history: RoomHistory, agreement: Agreed) -> None:
-    """Raise RequestError (409) unless the option leads. A secret poll refuses all alike, which reveals nothing."""
-    if history.is_secret:
-        raise RequestError("A secret poll does not show what leads.", 409, "Vote on your ballot.")
-
-    leader = find_leader(history)
-    if leader is None:
-        raise RequestError("Nothing leads at the moment.", 409, "Vote on your ballot.")
-    if leader.result_id != agreement.option:
-        raise RequestError("Something else leads by now.", 409, "Read the room again, then agree or object.")
+def _check_agreement(history: RoomHistory) -> None:
+    """Raise RequestError (409), because the room has no proposal to agree to."""
+    if not history.get_config().has_debate:
+        advice = "Mark the options on your ballot, say that it looks right, or leave it to your twin."
+        raise RequestError("A poll has no proposal to agree to.", 409, advice)
+    raise RequestError("There is no proposal yet.", 409, "Read the room again later.")
 
 
 def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:

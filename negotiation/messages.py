@@ -44,7 +44,7 @@ def write_comment(
     history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
 ) -> Message:
     """Return a person's comment for a room. The caller checks for a seat. Raises RequestError (409, 422)."""
-    standing = history.debate.list_messages()
+    standing = history.conversation.list_messages()
     if replies_to is not None and all(message.id != replies_to for message in standing):
         raise build_reply_error()
 
@@ -69,7 +69,7 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     Raises:
         RequestError: It is missing, or somebody else's. Both get the same answer (404).
     """
-    for written in history.debate.messages:
+    for written in history.conversation.messages:
         if written.content.id == id and person in (None, written.person):
             return Withdrawal(person=written.content.person, message=id)
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
@@ -77,7 +77,7 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
 
 def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
     """Return the withdrawal by which an organiser hides a posted message. Raises RequestError (404)."""
-    for posted in history.debate.messages:
+    for posted in history.conversation.messages:
         if posted.content.id == id:
             return Withdrawal(person=posted.content.person, message=id, by_organiser=True)
     raise RequestError("The room has no such message.", 404, "Use an ID from its `conversation`.")
@@ -98,7 +98,9 @@ def build_comment_events(
 
 def _count_written(history: RoomHistory, person: str) -> int:
     """Count the messages and notes that a person has sent in the room, including withdrawn ones."""
-    return sum(contribution.is_own and contribution.person == person for contribution in history.debate.contributions)
+    return sum(
+        contribution.is_own and contribution.person == person for contribution in history.conversation.contributions
+    )
 
 
 def _derive_next_id(history: RoomHistory, person: str, text: str) -> str:

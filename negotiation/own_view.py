@@ -3,10 +3,10 @@
 from collections.abc import Collection, Mapping
 from datetime import datetime
 
-from negotiation.ballots import build_ballot_form, fill_ballot, fill_proposal, find_twin_ratings
+from negotiation.ballots import build_ballot_form, fill_ballot, find_twin_ratings
 from negotiation.messages import write_withdrawal
-from negotiation.outcomes.responses import find_leader, find_response, is_asked_again, is_proposed_to_newcomers
-from negotiation.people.ballot_form import BallotProposal, BallotSection, Ratings
+from negotiation.outcomes.responses import find_response
+from negotiation.people.ballot_form import BallotSection, Ratings
 from negotiation.people.config_changes import was_removed
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
@@ -49,18 +49,6 @@ class OwnView:
         """How often the options have been edited."""
         return self._history.get_submissions().version
 
-    @property
-    def is_asked_again(self) -> bool:
-        """Whether they have answered before, but not on what leads now."""
-        return is_asked_again(self._history, self._person)
-
-    def find_unanswered_leader(self) -> Option | None:
-        """Return what leads, if it is put to them, they have yet to answer, and they may see it."""
-        has_seat = self._person in self._history.get_config().proposal.participants
-        if self.has_answered or not (has_seat or is_proposed_to_newcomers(self._history)):
-            return None
-        return Visibility(self._history, self._reader).publish_option(find_leader(self._history))
-
     def may_reopen(self, role: Role, now: datetime) -> bool:
         """Return whether the room is closed, and this role alone lets them reopen it."""
         return may_reopen(self._history, self._person, role, now)
@@ -73,10 +61,6 @@ class OwnView:
     def fill_ballot(self, predicted: Ratings | None = None) -> list[BallotSection]:
         """Return the ballot with their answers, and suggestions from their twin's ballot or else from `predicted`."""
         return fill_ballot(self._history, self._person, predicted)
-
-    def fill_proposal(self) -> BallotProposal | None:
-        """Return the mediator's proposal with any answer of theirs, or None if no proposal is on the ballot."""
-        return fill_proposal(self._history, self._person)
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID, if the room has put it to them."""
@@ -159,11 +143,11 @@ class OwnView:
 
     def list_hidden_messages(self) -> Collection[str]:
         """List the IDs of the hidden messages, which their twin's explanations must not repeat."""
-        return self._history.debate.list_hidden_ids()
+        return self._history.conversation.list_hidden_ids()
 
     def list_noted_entries(self) -> list[str]:
         """List the IDs of the entries in their twin's confidential note."""
-        opening = self._history.debate.openings.get(self._person)
+        opening = self._history.conversation.openings.get(self._person)
         return [source.id for source in opening.note] if opening else []
 
     def write_withdrawal(self, message: str) -> Withdrawal:
@@ -175,4 +159,4 @@ class OwnView:
 
     def collect_used_entries(self, withdrawal: Withdrawal) -> set[str]:
         """Return the IDs of the entries from which a twin wrote the message that this would withdraw."""
-        return set(self._history.debate.collect_used(withdrawal.message or ""))
+        return set(self._history.conversation.collect_used(withdrawal.message or ""))

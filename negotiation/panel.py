@@ -5,24 +5,23 @@ A late or invalid ballot is an absence. The count then uses that twin's last one
 
 import asyncio
 import logging
-from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Coroutine, Iterable, Mapping, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from functools import partial
-from typing import Any, NoReturn, Protocol
+from itertools import compress
+from typing import Any, Protocol
 from weakref import WeakValueDictionary
 
 from pydantic import TypeAdapter
 
 from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
-from negotiation.deadline import is_closing
+from negotiation.deadline import may_add_options
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.tally import Count, count_room
 from negotiation.turns import list_heard, run_together
 from negotiation.validation import admit_ballot, uphold_vetoes
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
-from parley.errors import ErrorCode, LlmFailure, LlmUnavailable, LlmUnusable, ServerError, VoteError
+from parley.errors import ErrorCode, ServerError, VoteError
 from parley.events.room import (
     BallotCast,
     CandidatesParsed,
@@ -35,12 +34,12 @@ from parley.events.room import (
 )
 from parley.identity import derive_id
 from parley.llm.cause import get_llm_time
-from parley.options import Candidate, Option
+from parley.options import Candidate
 from parley.ports import Participant
-from parley.rooms.ballots import Absence, Ballot
+from parley.rooms.ballots import Absence
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import DraftRecord, Message, MessageKind, Opening
+from parley.rooms.debate import Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import CountRetried, Joined, ProfileChanged, Reopened
@@ -53,6 +52,7 @@ _closing_locks = WeakValueDictionary[str, asyncio.Lock]()
 log = logging.getLogger(__name__)
 
 _MAX_REASON_LENGTH = 300
+_MAX_RENEWALS = 3  # An import can bring new limits faster than its twin votes.
 _CANDIDATES = TypeAdapter(list[Candidate])
 
 type ActivateTwin = Callable[[str], Awaitable[None]]
@@ -146,13 +146,13 @@ class RoundContext:
             await self.journal.write(Submitted(submission=CountRetried()))
             raise RoundSuperseded
 
-    async def judge_new_options(self, draft: Option | None) -> None:
+    async def judge_new_options(self) -> None:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
         context = history.get_context(history.current)
         if self.project is None or not (context.rules or context.precedents):
             return
-        proposal = history.merge_candidates(history.current, draft)
+        proposal = history.merge_candidates(history.current)
         await self._write(await self.project.reader.judge_new_options(proposal))
 
     async def _write(self, context: ProjectContext) -> None:
@@ -216,22 +216,19 @@ class Panel:
 
         self._history = journal.history
         self._record = journal.history.current
-        self._debate = journal.history.debate
+        self._conversation = journal.history.conversation
         self._config = self._history.get_config(self._record)
         self._people = self._config.proposal.participants
 
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
         self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
-        self._voting = asyncio.Lock()
-        self._counts: dict[tuple[int, Option | None], Count] = {}  # by `count_version` and draft
 
     # Words
 
-    async def write_positions(self) -> None:
-        """Journal each twin's position and note. Raises LlmUnavailable, once all have answered, after an outage."""
+    async def write_positions(self, people: Iterable[str]) -> None:
+        """Journal the position and the note of each of these people's twins. A failure of the LLM is in its opening."""
         asked = fill_shortlists(self._config.proposal)
-        running = self._debate.passes[-1]
-        may_add = not (running.start.is_closing and self._config.wait_for_people)
+        may_add = may_add_options(self._history)
 
         async def ask(person: str) -> None:
             """Journal one twin's opening, or an empty one if it does not answer."""
@@ -244,48 +241,28 @@ class Panel:
             position = self._sign(opening.position, person, "position")
             if position and not may_add:
                 position = position.replace(proposed={})
-            red_lines = [line.replace(person=person, message=position.id) for line in opening.red_lines if position]
-            signed = opening.replace(person=person, position=position, red_lines=red_lines)
-            await self._journal.write_answer(PositionWritten(opening=signed))
+            await self._journal.write_answer(PositionWritten(opening=opening.replace(person=person, position=position)))
 
-        await run_together(ask(person) for person in self._people if person not in running.has_opened)
-        if any(self._debate.openings[person].llm_failure == "unavailable" for person in self._people):
-            self.raise_llm_failure("unavailable")
+        await run_together(map(ask, people))
 
-    async def take_turn(self, person: str, heard: Sequence[Message]) -> Message | None:
-        """Have a twin cast its ballot and, at the same time, reply to what it has `heard`. Both are journalled.
-
-        Return its new reply, if any. It replies only with an LLM, and if somebody else has spoken.
-        """
-        proposal = self._history.build_proposal(self._record).replace(messages=heard)
-        voting = self._cast_ballots([person], proposal)
-        if self._config.model and any(message.person != person for message in heard):
-            calls: list[Coroutine[Any, Any, Any]] = [voting, self._reply(person, proposal)]
-            return (await run_together(calls))[-1]
-        await voting
-        return None
-
-    async def propose_likes(self, people: Iterable[str], heard: Sequence[Message]) -> None:
-        """Ask these people's twins for a reply that may propose further options, and journal the replies."""
+    async def propose_likes(self, people: Iterable[str]) -> None:
+        """Ask these people's twins for further options, and journal the replies that are new."""
         listed = self._history.merge_candidates(self._record)
-        opened = listed.replace(messages=heard, rules=listed.rules.replace(other_options_welcome=True))
-        await run_together(self._reply(person, opened) for person in people)
+        opened = listed.replace(rules=listed.rules.replace(other_options_welcome=True))
+        said = {message.id for message in self._conversation.list_messages()}
 
-    async def _reply(self, person: str, proposal: RoomQuestion) -> Message | None:
-        """Ask a twin for its one reply of this pass, and journal it. Return the reply if it is new."""
-        if person in self._debate.passes[-1].has_replied:
-            return None
+        async def ask(person: str) -> None:
+            """Journal one twin's reply, if it has one."""
+            try:
+                reply = self._sign(await self._call(person, lambda twin: twin.write_reply(opened)), person, "reply")
+            except VoteError as cause:
+                log.info("a twin wrote no reply: %s", cause)
+                return
+            if reply and reply.id not in said:
+                await self._journal.write_answer(TwinReplied(person=person, message=reply))
 
-        try:
-            reply = self._sign(await self._call(person, lambda twin: twin.write_reply(proposal)), person, "reply")
-        except VoteError as cause:
-            log.info("a twin wrote no reply: %s", cause)
-            reply = None
-
-        if reply and not proposal.open_issues:
-            reply = reply.replace(proposed={})
-        await self._journal.write_answer(TwinReplied(person=person, message=reply))
-        return None if reply and any(message.id == reply.id for message in proposal.messages) else reply
+        if opened.open_issues:
+            await run_together(map(ask, people))
 
     def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
         """Return a twin's message with its ID, person and kind set by the room.
@@ -299,24 +276,22 @@ class Panel:
 
     # Options
 
-    async def prepare_options(self, draft: Option | None = None, *, may_add: bool) -> None:
-        """Read and journal the times, prices and project rules that concern added candidates, including a `draft`'s.
+    async def prepare_options(self) -> None:
+        """Read and journal the times, prices and project rules that concern added candidates.
 
-        With `may_add`, twins are first asked to propose days for open time issues.
+        While options may be added, twins are first asked to propose days for open time issues.
         """
         asked = fill_shortlists(self._config.proposal)
-        if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
-            proposal = self._build_question(draft)
-            stale = self._list_stale(self._compute_bases(self._people, proposal), proposal)
-            unasked = (person for person in stale if person not in self._record.asked)
+        if may_add_options(self._history) and any(issue.subject_kind == "time" for issue in asked.open_issues):
+            unasked = (person for person in self._list_stale() if person not in self._record.asked)
             await run_together(self._propose_days(person, asked) for person in unasked)
 
-        merged = self._history.merge_unparsed_candidates(self._record, draft)
+        merged = self._history.merge_unparsed_candidates(self._record)
         completed = complete_proposal(merged, self._config.proposal.issues)
         parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
         if parsed != self._record.parsed:
             await self._journal.write(CandidatesParsed(issues=parsed))
-        await self._context.judge_new_options(draft)
+        await self._context.judge_new_options()
 
     async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
         """Ask a twin for days for the open time issues, and journal them if they have changed."""
@@ -333,126 +308,66 @@ class Panel:
 
     # Ballots
 
-    async def cast_ballots_during(self, debate: Coroutine[Any, Any, None], apart_from: Collection[str]) -> None:
-        """Await a debate, and meanwhile collect the ballots of the twins that have no turn in it."""
+    async def collect_ballots(self) -> None:
+        """Collect and journal the ballots that are missing, or whose question has changed."""
+        await self._cast_ballots(self._list_stale())
 
-        async def cast() -> None:
-            """Collect the ballots of the twins that have no turn in the debate."""
-            async with self._voting:
-                await self._cast_ballots(silent, self._build_question())
+    async def renew_outdated_ballots(self) -> None:
+        """Ask again each twin whose ballot is older than its person's hard limits. A room does so before it closes."""
+        for _ in range(_MAX_RENEWALS):
+            are_outdated = await run_together(map(self._is_outdated, self._people))
+            if not any(are_outdated):
+                return
+            await self._cast_ballots(list(compress(self._people, are_outdated)))
 
-        silent = [person for person in self._people if person not in apart_from]
-        if silent:
-            await run_together([cast(), debate])
-        else:
-            await debate
+    async def _is_outdated(self, person: str) -> bool:
+        """Return whether a twin's ballot may lack a limit. A twin that failed gets one try in each round."""
+        ballot = self._record.ballots.get(person)
+        if (ballot is None or ballot.llm_failure) and person not in self._record.asked:
+            return True
+        if ballot is None:
+            return False
 
-    async def count(self, draft: Option | None = None, *, afresh: bool = False) -> Count:
-        """Collect the ballots that are missing or out of date, and count them with people's own votes.
-
-        Args:
-            draft: An unchecked proposal, to count in place of the one that stands.
-            afresh: Also ask each twin whose ballot is from an earlier round.
-        """
-        async with self._voting:
-            has_old_ballots = afresh and not self._record.asked.issuperset(self._people)
-            if has_old_ballots or (self._history.count_version, draft) not in self._counts:
-                is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
-                await self.prepare_options(draft, may_add=not is_last)
-                proposal = self._build_question(draft)
-                if await self._cast_ballots(self._people, proposal, afresh=afresh):
-                    await self._cast_ballots(self._people, proposal)  # a twin with a new veto now reads the replies
-
-        key = self._history.count_version, draft
-        if key not in self._counts:
-            known = [count.pool for count in self._counts.values()]
-            tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft, known)
-            self._counts[key] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
-        return self._counts[key]
-
-    async def check(self, draft: DraftRecord) -> bool:
-        """Have each twin rate the mediator's draft and strike lines that misstate or expose its person.
-
-        Journal their ballots, and return whether all answered. Raises LlmError.
-        """
-        proposed = draft.option if draft.is_proposal else None
-        checks = self._debate.passes[-1].checks
-        await self.prepare_options(proposed, may_add=False)
-        proposal = self._build_question(proposed)
-        lines = draft.list_for_twins()
-        bases = self._compute_bases(self._people, proposal)
-
-        async def ask(person: str) -> bool:
-            """Journal one twin's check of the draft, and return whether it answered."""
-            try:
-                ballot = await self._ask_for_ballot(person, proposal, lines)
-            except VoteError as cause:
-                log.info("a twin did not check the text: %s", cause)
-                return False
-            if ballot.llm_failure:
-                self.raise_llm_failure(ballot.llm_failure)
-            await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person], is_check=True))
+        try:
+            return await self._call(person, lambda twin: twin.digest_limits()) != ballot.limits_version
+        except VoteError:
             return True
 
-        due = (person for person in self._people if person in self._participants and person not in checks)
-        return all(await run_together(map(ask, due)))
+    async def _cast_ballots(self, people: Sequence[str]) -> None:
+        """Ask these people's twins for their ballots, and journal each with its upheld vetoes, or else the absence."""
+        if not people:
+            return
 
-    async def _cast_ballots(self, people: Sequence[str], proposal: RoomQuestion, *, afresh: bool = False) -> bool:
-        """Collect and journal these people's ballots that are out of date, and return whether any was.
-
-        With `afresh`, a ballot from an earlier round is out of date too. The mediator's proposal comes with the lines
-        of its check, so that the twins answer as they did then.
-        """
-        bases = self._compute_bases(people, proposal)
-        stale = self._list_stale(bases, proposal)
-        lines = self._debate.list_checked_lines(proposal.mediated) if proposal.mediated else []
+        proposal = self._history.build_proposal(self._record).replace(messages=list_heard(self._history))
+        submissions = self._history.get_submissions(self._record)
+        bases = self._compute_bases()
 
         async def ask(person: str) -> None:
             """Journal one twin's ballot, or its absence."""
+            asked = self._conversation.prepare_ballot(person, proposal)
             try:
-                ballot = await self._ask_for_ballot(person, proposal, lines)
+                ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked)), person, proposal)
             except VoteError as cause:
                 absence = Absence(person=person, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
                 await self._journal.write_answer(TwinAbsent(absence=absence, basis=bases[person]))
             else:
-                await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person]))
+                upheld = uphold_vetoes(ballot, submissions, proposal)
+                await self._journal.write_answer(BallotCast(ballot=upheld, basis=bases[person]))
 
-        due = [person for person in people if person in stale or (afresh and person not in self._record.asked)]
-        await run_together(map(ask, due))
-        return bool(due)
+        await run_together(map(ask, people))
 
-    async def _ask_for_ballot(self, person: str, proposal: RoomQuestion, lines: Sequence[str]) -> Ballot:
-        """Get a twin's ballot, validated and with upheld vetoes added. Raises VoteError if it is late or invalid.
+    def _list_stale(self) -> list[str]:
+        """Return who needs a new ballot, because they have none or its basis has changed."""
+        return [person for person, basis in self._compute_bases().items() if basis != self._record.bases.get(person)]
 
-        `lines` are those of the mediator's draft, for the twin to check.
-        """
-        asked = self._debate.prepare_ballot(person, proposal)
-        ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
-        return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
-
-    def _build_question(self, draft: Option | None = None) -> RoomQuestion:
-        """Build the question as the twins get it now: with all candidates, any `draft`, and the debate."""
-        return self._history.build_proposal(self._record, draft).replace(messages=list_heard(self._history))
-
-    def _list_stale(self, bases: Mapping[str, str], proposal: RoomQuestion) -> list[str]:
-        """Return who needs a new ballot: its basis has changed, or it does not rate the mediator's proposal."""
-        stale = []
-        for person, basis in bases.items():
-            ballot = self._record.ballots.get(person)
-            rated = ballot.mediated.option if ballot and ballot.mediated else None
-            lacks_proposal = ballot and proposal.mediated and rated != proposal.mediated.id
-            if lacks_proposal or basis != self._record.bases.get(person):
-                stale.append(person)
-        return stale
-
-    def _compute_bases(self, people: Iterable[str], proposal: RoomQuestion) -> dict[str, str]:
+    def _compute_bases(self) -> dict[str, str]:
         """Return for each person a hash of what their twin's ballot depends on, so that a change calls for a new one.
 
-        It covers the options, the context, the debate and changes of their profile, but no votes or answers.
+        It covers the options, the context, withdrawals and changes of their profile, but no votes or answers.
         """
         submissions = self._history.get_submissions(self._record)
-        subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
-        listed = [subject for subject in subjects if not subject.is_mediated]
+        proposal = self._history.build_proposal(self._record)
+        listed = [subject for issue in proposal.issues for subject in issue.list_subjects()]
         shares_costs = bool(proposal.tasks) or any(subject.attributes.prices for subject in listed)
         shared = derive_id(
             "question",
@@ -460,27 +375,19 @@ class Panel:
             submissions.version,
             proposal.project_context.digest,
             self._people if shares_costs else (),
-            sum(not pass_.start.is_rewrite for pass_ in self._debate.passes),
-            sum(contribution.hidden_at is not None for contribution in self._debate.contributions),
+            sum(contribution.hidden_at is not None for contribution in self._conversation.contributions),
             len(submissions.select(CountRetried)),
             len(submissions.select(Reopened)),  # a closed room is not told of changed profiles
         )
 
         bases = {}
-        for person in people:
+        for person in self._people:
             own = submissions.get_own(person).values()
             changes = sum(isinstance(submission, ProfileChanged | Joined) for submission in own)
-            read = self._debate.prepare_ballot(person, proposal).messages
-            replies = [message.id for message in read if message.kind == "reply"]
-            bases[person] = derive_id("ballot", shared, changes, replies, person in proposal.optional).hex
+            bases[person] = derive_id("ballot", shared, changes, person in proposal.optional).hex
         return bases
 
     # Calls
-
-    @staticmethod
-    def raise_llm_failure(failure: LlmFailure) -> NoReturn:
-        """Raise the `LlmError` that a twin has reported."""
-        raise (LlmUnavailable if failure == "unavailable" else LlmUnusable)("A twin got no answer from the LLM.")
 
     async def _call[Answer](self, person: str, ask: Callable[[Participant], Coroutine[Any, Any, Answer]]) -> Answer:
         """Call a person's twin within its time limit. Raises VoteError if it is missing, late or fails.

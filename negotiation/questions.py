@@ -46,18 +46,14 @@ def select_questions(
     found: list[Question] = []
     limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
-        if not (ending.winner.wording and config.wait_for_people):  # Agree or Object asks the same.
-            found += _ask_unknowns(inputs, ending.winner, submissions)
-        if not ending.winner.wording:
-            found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
+        found += _ask_unknowns(inputs, ending.winner, submissions)
+        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not unrated:
         silent = list_silent(inputs) or config.proposal.participants
-        issues = [issue.without_mediated() for issue in (*inputs.proposal.issues, *inputs.unfilled_issues)]
+        issues = [*inputs.proposal.issues, *inputs.unfilled_issues]
         found += _ask_opinions(inputs, issues, silent)
         if config.wait_for_people:  # everybody's answer is useful
             limit = len(silent)
-    elif inputs.proposal.mediated and not required:  # an answer on a veto may yet let the proposal win
-        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
 
     askable = [question for question in found if question.person not in excused and question.id not in answered]
     others = keep_most_urgent(askable)
@@ -106,7 +102,6 @@ def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Q
 
 def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) -> Iterator[Question]:
     """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
-    whole = inputs.collect_ratings(winner)
     answers = submissions.select(CandidateAnswer)
     answered = {(answer.person, *mark.target) for answer in answers for mark in answer.marks}
 
@@ -114,7 +109,7 @@ def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) 
         for person in inputs.opinions.people:
             rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
             is_open = rating and rating.unknowns and (person, issue.name, candidate.id) not in answered
-            if is_open and not (winner.wording and whole[person].is_own):
+            if is_open:
                 subject = candidate.label if issue.judges_candidates else issue.name
                 yield Question(
                     id=derive_question_id(person, issue.name, candidate.id),

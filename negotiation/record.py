@@ -1,7 +1,6 @@
 """The decision record: the only wording of a result. It is put together each time that it is read.
 
-The mediator's checked lines and headline are used as they are, and code adds a line on the count. Without them, code
-writes the same sections from what is public.
+Code writes its sections from what is public.
 """
 
 from collections import defaultdict
@@ -11,12 +10,10 @@ from itertools import islice
 from string import digits
 from zoneinfo import ZoneInfo
 
-from negotiation import phrases
 from negotiation.context.supersession import describe_effects
 from negotiation.goals import describe_assumption
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import find_answer
-from negotiation.phrases import fill_phrase
 from negotiation.rules.registry import describe_win
 from negotiation.state import RoomHistory
 from negotiation.understanding import describe_ignored_dates
@@ -25,10 +22,9 @@ from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
 from parley.issues import Issue
 from parley.issues.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
-from parley.options import MEDIATED, Candidate, Option
+from parley.options import Candidate, Option
 from parley.profile.hours import FULL_DAY_HOURS
-from parley.rooms.config import RoomConfig
-from parley.rooms.debate import DraftRecord, Message
+from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingReason, Turnout
 from parley.rooms.public import DecisionRecord, PublicAttendance, PublicResult, RecordSection, SectionName
 from parley.rooms.question import RoomQuestion, format_option
@@ -38,6 +34,18 @@ from parley.text.quotation import quote_text
 _MAX_LISTED = 6
 _MAX_QUOTE_LENGTH = 240
 _ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
+_TITLES: dict[SectionName, str] = {
+    "decision": "Decision",
+    "reasons": "Reasons",
+    "alternatives": "Rejected alternatives",
+    "dissent": "Dissent",
+    "positions": "What was said",
+    "open_points": "Open points",
+    "next_steps": "Suggested next steps",
+    "notes": "Notes",
+}
+_OPEN_TITLES = _TITLES | {"decision": "Proposal", "alternatives": "Other options"}
+
 _OUTCOMES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
@@ -69,7 +77,6 @@ _PENDING: dict[PendingReason, str] = {
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
-_AWAITING_CONSENT = "A proposal is waiting to be confirmed."
 _STILL_READING = "A twin is still reading its person's files or messages."
 _VOTES = {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be.", "no": "{} voted against {}."}
 _LIKES = {"for": ("{} likes it", "{} like it"), "against": ("{} dislikes it", "{} dislike it")}
@@ -89,7 +96,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         title=history.get_config().short_title,
         question=history.get_config().proposal.question,
         status=history.status,
-        byline=_write_byline(history, {}),
+        byline=_write_byline(history),
         headline=_write_headline(shown),
     )
 
@@ -100,42 +107,19 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
 
     writer = _Writer(shown, result, sealed)
-    text = writer.text
-    titles = phrases.OPEN_TITLES if history.status == "open" else phrases.TITLES
+    titles = _OPEN_TITLES if history.status == "open" else _TITLES
     lines = writer.collect_lines()
     sections = []
     for name, title in titles.items():
         if kept := tuple(filter(None, dict.fromkeys(lines[name]))):
-            sections.append(RecordSection(name=name, title=fill_phrase(title, writer.translations), lines=kept))
+            sections.append(RecordSection(name=name, title=title, lines=kept))
 
-    return record.replace(
-        byline=_write_byline(history, writer.translations),
-        headline=writer.headline or record.headline,
-        count=writer.write_count_line(),
-        sections=sections,
-        written_by="mediator" if text else "code",
-    )
-
-
-def state_decision(history: RoomHistory, result: Result) -> str:
-    """Return the headline of a closing for lists and mail, which show no count. So it says if the result is not firm.
-
-    It is the mediator's as long as that stands, so whatever stores it has to follow withdrawals. Code words a result
-    that crosses a red line, which has to say so first.
-    """
-    text = history.debate.find_text(result.winner) if result.outcome not in ("failed", "cancelled") else None
-    is_crossing = result.winner and history.debate.list_crossed(result.winner)
-    if is_crossing or not (text and text.headline):
-        return state_result(history, result)
-    caveats = [fill_phrase(caveat, text.translations) for caveat in _list_caveats(result)]
-    return " ".join([text.headline, *caveats])
+    return record.replace(count=writer.write_count_line(), sections=sections)
 
 
 def state_result(history: RoomHistory, result: Result) -> str:
     """Return code's headline for a closing. It may be kept for good, as it has no words that anybody can withdraw."""
-    outcome = _state_outcome(history.get_config().proposal, result)
-    is_crossing = result.winner and history.debate.list_crossed(result.winner)
-    return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
+    return _state_outcome(history.get_config().proposal, result)
 
 
 def label_winner(winner: Option, asked: RoomQuestion) -> str:
@@ -158,45 +142,15 @@ def format_markdown(record: DecisionRecord) -> str:
     return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
 
 
-def _write_byline(history: RoomHistory, translations: Mapping[str, str]) -> str:
+def _write_byline(history: RoomHistory) -> str:
     """Return the line with the day on which the room was asked or closed, and its participants."""
     closing = history.current.result_event if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
     proposal = config.proposal
     at = closing.occurred_at if closing else proposal.asked_at
     day = at.astimezone(ZoneInfo(proposal.timezone))
-    return fill_phrase(
-        phrases.CLOSED if closing else phrases.ASKED,
-        translations,
-        day=day.date().isoformat() if translations else f"{day.day} {day:%B %Y}",
-        names=_format_names(config, proposal.participants or ["none"], translations),
-    )
-
-
-def _format_names(config: RoomConfig, people: Iterable[str], translations: Mapping[str, str]) -> str:
-    """Join people's names. In a translated record, a comma takes the place of "and"."""
-    names = config.format_names(people)
-    return names.replace(" and ", ", ") if translations else names
-
-
-def _list_caveats(result: Result) -> Iterator[str]:
-    """Yield the phrases that say why a closing is no firm decision. The mediator writes before that is known."""
-    if result.winner is None:
-        yield phrases.UNDECIDED
-    elif result.provisional:
-        yield phrases.PROVISIONAL
-    elif result.is_best_guess:
-        yield phrases.BEST_GUESS
-    elif result.outcome == "decided_by_few":
-        yield phrases.BY_FEW
-    if result.outcome == "tied":
-        yield phrases.TIED
-
-
-def _awaits_consent(result: Result) -> bool:
-    """Return whether nothing has won, and somebody is asked to lift their twin's veto of the mediator's proposal."""
-    disputed = [question for question in result.questions if question.disputed_evidence]
-    return result.winner is None and any(question.issue == MEDIATED for question in disputed)
+    names = config.format_names(proposal.participants or ["none"])
+    return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
 
 
 def _lacks_majority(asked: RoomQuestion, result: Result) -> bool:
@@ -205,7 +159,7 @@ def _lacks_majority(asked: RoomQuestion, result: Result) -> bool:
 
 
 def _write_headline(shown: Visibility) -> str:
-    """Return code's headline: the outcome or how the room stands, after any red line that is crossed."""
+    """Return the headline: the outcome, or how the room stands."""
     history = shown.history
     result = shown.round.result
     if history.status == "draft":
@@ -218,26 +172,13 @@ def _write_headline(shown: Visibility) -> str:
     if result.winner and not shown.publish_option(result.winner):
         return "What led has been withdrawn, so the room counts again."
 
-    config = history.get_config(shown.round)
-    is_open = history.status == "open"
-    headline = _state_lead(history, result) if is_open else _state_outcome(config.proposal, result)
-    if result.winner is None or (is_open and result.outcome == "tied"):
-        return headline
-
-    people = {red_line.person for red_line in history.debate.list_crossed(result.winner)}
-    if not people:
-        return headline
-    if not shown.shows_prose:
-        return f"This crosses a participant's red line. {headline}"
-    names = config.format_names(people)
-    crossed = f"{names}'s red line" if len(people) == 1 else f"the red lines of {names}"
-    return f"This crosses {crossed}. {headline}"
+    if history.status == "open":
+        return _state_lead(history, result)
+    return _state_outcome(history.get_config(shown.round).proposal, result)
 
 
 def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     """Return one sentence on what a closed room decided and how firmly, or why it decided nothing."""
-    if _awaits_consent(result):
-        return f"Nothing is decided yet. {_AWAITING_CONSENT}"
     if _lacks_majority(asked, result):
         return "Nothing was decided: no proposal found a majority."
     if result.outcome == "all_vetoed" and not asked.shared_issues:
@@ -260,9 +201,7 @@ def _state_lead(history: RoomHistory, result: Result) -> str:
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
 
-    if _awaits_consent(result):
-        lead = _AWAITING_CONSENT
-    elif _lacks_majority(asked, result):
+    if _lacks_majority(asked, result):
         lead = "No proposal has a majority yet."
     elif winner is None or result.outcome == "tied":
         lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
@@ -272,7 +211,7 @@ def _state_lead(history: RoomHistory, result: Result) -> str:
         lead = f"In the lead: {label_winner(winner, asked)}."
     else:
         lead = f"{_capitalise(winner.label)} leads."
-    return f"{lead} {_describe_wait(result.turnout, result)}"
+    return f"{lead} {_describe_wait(get_turnout(history), result)}"
 
 
 def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
@@ -304,8 +243,6 @@ class _Writer:
 
     Attributes:
         winner: None while a tie is open.
-        text: The mediator's, if it is about that winner and the reader may see it.
-        headline: That of the text, if it has one. So are the `translations`.
     """
 
     def __init__(self, shown: Visibility, result: PublicResult, sealed: Result) -> None:
@@ -320,66 +257,18 @@ class _Writer:
         self._twins_count = len(shown.votes.voters) < len(self._asked.participants)
 
         visible = {message.id for message in shown.list_messages()}
-        self._messages = [message for message in self._history.debate.list_messages() if message.id in visible]
+        self._messages = [message for message in self._history.conversation.list_messages() if message.id in visible]
         self.winner = None if self._is_open and result.outcome == "tied" else result.winner
 
-        self.text: DraftRecord | None = None
-        if shown.shows_prose and result.outcome != "failed":
-            self.text = self._history.debate.find_text(self.winner)
-        self.headline = self.text.headline if self.text else ""
-        self.translations = self.text.translations if self.text else {}
-
     def collect_lines(self) -> Mapping[str, list[str]]:
-        """Return the lines of each section: the mediator's or else code's, and then what only the count knows."""
+        """Return the lines of each section."""
         lines: defaultdict[str, list[str]] = defaultdict(list)
-        if self.text:
-            for line in self.text.lines:
-                lines[line.section].append(line.text)
-        else:
-            lines.update(self._write_sections().items())
-
-        if self.winner and self.winner.wording:
-            lines["decision"] = self.winner.wording.splitlines()
+        lines.update(self._write_sections().items())
         lines["open_points"] += self._list_open_points()
         lines["notes"] += self._list_notes()
         return lines
 
     def write_count_line(self) -> str:
-        """Say who was counted. Beside the mediator's text, also say what it cannot know: how firm it is, and votes."""
-        sentences = list(self._qualify_headline()) if self.headline else []
-        sentences.append(self._state_count())
-        if self.text and self.winner and (opponents := self._collect_opponents(self.winner)):
-            sentences.append(self._name_in(phrases.VOTED_AGAINST, opponents))
-        return " ".join(filter(None, sentences))
-
-    def _qualify_headline(self) -> Iterator[str]:
-        """Yield the sentences on any red line that the result crosses, and on why it is not final."""
-        if self.winner and (crossed := self._history.debate.list_crossed(self.winner)):
-            yield self._name_in(phrases.RED_LINE, [red_line.person for red_line in crossed])
-        if not self._is_open:
-            yield from (fill_phrase(caveat, self.translations) for caveat in _list_caveats(self._sealed))
-            return
-
-        yield fill_phrase(phrases.STILL_OPEN, self.translations)
-        if self._sealed.provisional:
-            yield fill_phrase(phrases.PROVISIONAL, self.translations)
-        if self._sealed.waiting_for:
-            yield _describe_wait(self._sealed.turnout, self._sealed)
-        elif self._sealed.is_reading:
-            yield _STILL_READING
-
-    def _name_in(self, phrase: str, people: Iterable[str]) -> str:
-        """Return a phrase with these people's names."""
-        return fill_phrase(phrase, self.translations, names=_format_names(self._config, people, self.translations))
-
-    def _collect_opponents(self, winner: Option) -> set[str]:
-        """Return who has voted by hand against the winner or a part of it."""
-        opponents = set()
-        for _, is_chosen, scores in self._list_rows(winner):
-            opponents.update(person for person, score in scores.items() if is_chosen == (find_answer(score) == "no"))
-        return opponents
-
-    def _state_count(self) -> str:
         """Say how many answered in person and, after closing, for how many their twins stood in.
 
         Return "" if nobody was counted, and only the number of ballots if the reader may not know more.
@@ -397,40 +286,32 @@ class _Writer:
             total = max(turnout.expected, answered)
 
         if self._is_open or answered == total:
-            phrase = phrases.ANSWERED
-        elif answered or total == 1:
-            phrase = phrases.SOME_ANSWERED
-        else:
-            phrase = phrases.NONE_ANSWERED
-        return fill_phrase(phrase, self.translations, answered=answered, total=total, others=total - answered)
+            return f"{answered} of {total} answered in person."
+        if answered or total == 1:
+            return f"{answered} of {total} answered in person, and AI twins stood in for {total - answered}."
+        return f"AI twins stood in for all {total} participants, who have not answered in person."
 
     def _write_sections(self) -> dict[SectionName, list[str]]:
-        """Write the record's lines by section without a mediator: decision, reasons, alternatives and so on."""
+        """Write the lines on the result by section: decision, reasons, alternatives and so on."""
         winner = self.winner
-        alternatives = [] if _awaits_consent(self._sealed) else list(self._list_rejected())
+        alternatives = list(self._list_rejected())
         written = [message for message in self._messages if not message.by_twin]
         if winner is None:
             reasons = [self._explain_no_winner()]
             return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(written)}
 
-        crossed = {red_line.message: red_line.words for red_line in self._history.debate.list_crossed(winner)}
-        in_prose = [message for message in self._messages if not message.stances]
-        refusals = [message.replace(text=crossed[message.id]) for message in in_prose if crossed.get(message.id)]
         support = [*self._report_votes(winner, in_favour=True), *self._report_stances(winner, in_favour=True)]
         dissent = [*self._report_votes(winner, in_favour=False), *self._report_stances(winner, in_favour=False)]
         return {
             "decision": list(self._state_decision(winner)),
             "reasons": [*support, self._explain_winner(winner), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*dissent, *self._quote(refusals)],
-            "positions": self._quote([message for message in written if message.text != crossed.get(message.id)]),
+            "dissent": dissent,
+            "positions": self._quote(written),
         }
 
     def _list_open_points(self) -> Iterator[str]:
-        """Yield what keeps the room from a firm result, and then what to do about it.
-
-        Under the mediator's headline, the line on the count stands for doubts and guesses.
-        """
+        """Yield what keeps the room from a firm result, and then what to do about it."""
         result = self._result
         sealed = self._sealed
         unused = ", ".join(map(quote_text, self._config.unused))
@@ -439,13 +320,11 @@ class _Writer:
         if sealed.is_reading and not self._is_open:
             yield "A twin was still reading its person's files or messages when the room closed."
         for reason, sentence in _PENDING.items():
-            if self.headline and reason in ("limit", "unread", "unused"):
-                continue
             if people := [check.person or "somebody" for check in result.pending if check.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)
         yield from self._cite_context("unknown")
 
-        if result.best_guess and not (self._is_open or self.headline):
+        if result.best_guess and not self._is_open:
             yield "The twins do not know everybody's view, so people's own votes could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
@@ -469,10 +348,8 @@ class _Writer:
         yield from describe_ignored_dates(config)
         yield from self._cite_context("not_applied")
 
-        is_by_code = not self._history.debate.find_text(self.winner)
-        if is_by_code or any(task.hours and not task.is_fixed for task in asked.tasks):
-            yield from self._list_task_assumptions()
-        if self.winner and is_by_code:
+        yield from self._list_task_assumptions()
+        if self.winner:
             yield describe_assumption(asked.issues, is_guessed=self._is_motion_guessed())
 
     def _is_motion_guessed(self) -> bool:
@@ -515,8 +392,6 @@ class _Writer:
             return f"No time suits everybody, so the organiser accepted the best attended: {offer}."
         if result.outcome == "tied":
             return ""
-        if winner.wording:
-            return "The mediator proposed it, and most ballots accept it."
         if any(issue.goal == "give_up" for issue in asked.issues):  # a note says what wins
             return ""
         if asked.counting_note:
@@ -570,7 +445,7 @@ class _Writer:
         No name may point to the owner of a limit. So there are none while a limit is in doubt, and where something is
         ruled out, nobody is named as the only one who wanted what is left.
         """
-        if winner.wording or any(check.kind == "limit" for check in self._result.pending):
+        if any(check.kind == "limit" for check in self._result.pending):
             return []
 
         fewest = 2 if in_favour and self._result.ruled_out else 1
@@ -606,18 +481,6 @@ class _Writer:
             clauses.append(form.format(self._config.format_names(people)))
         return f"{_capitalise(issue.find_subject(candidate).label)}: {'; '.join(clauses)}."
 
-    def _report_lost_proposal(self) -> Iterator[str]:
-        """Yield who has voted against the mediator's proposal, if something else has won and nobody has vetoed it."""
-        for option in self._shown.options:
-            if not (option.wording and self.winner) or option.id == self.winner.id:
-                continue
-            is_vetoed = any(veto.option == option.id for veto in self._sealed.tally.vetoes)
-            scores = self._shown.votes.collect_whole_scores(option)
-            opponents = [person for person, score in scores.items() if find_answer(score) == "no"]
-            if opponents and not is_vetoed:
-                names = self._config.format_names(opponents)
-                yield f"{names} voted against the mediator's proposal: {label_winner(option, self._asked)}."
-
     def _list_outvoted(self, named: set[str]) -> Iterator[str]:
         """Yield who is for and against each candidate that has not won, unless its label is `named` already."""
         chosen = self.winner.parts if self.winner else ()
@@ -631,7 +494,7 @@ class _Writer:
                     yield f"{sentence} It has less support." if needs_reason else sentence
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
-        """Yield a row for the whole winner, and for each part unless it is the mediator's proposal.
+        """Yield a row for the whole winner, and for each part.
 
         A row has its name for a sentence, whether it was accepted (not a "no"), and the scores cast by hand by those
         who did not abstain.
@@ -640,8 +503,6 @@ class _Writer:
         asked = self._asked
         yield "it", True, votes.collect_whole_scores(winner)
 
-        if winner.wording:  # a wording may add conditions to its parts
-            return
         for issue, chosen in asked.list_parts(winner):
             scores = votes.collect_scores(issue, chosen)
             subject = chosen.label
@@ -675,7 +536,6 @@ class _Writer:
             yield _format_list(reason, [f"“{label}”" if label == "yes" else label for label in new])
             named.update(labels)
         yield from self._cite_context("violated")
-        yield from self._report_lost_proposal()
         yield from islice(self._list_outvoted(named), _MAX_LISTED)
 
     def _suggest_repair(self) -> str:
@@ -695,8 +555,6 @@ class _Writer:
         if self._result.best_attended:
             which = "it" if len(self._result.best_attended) == 1 else "one of these"
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
-        if self.headline or _awaits_consent(self._sealed):
-            return ""
         if self._is_open and _lacks_majority(self._asked, self._sealed):
             return "People's own votes can still carry a proposal. Otherwise, say in a comment what should change."
 

@@ -1,6 +1,6 @@
 """A room: one group decision. `Room` counts what `negotiation/rooms.py` has stored, and reads from top to bottom.
 
-    run -> a round for all new input -> a pass, if one is due -> count -> a last check, if it closes -> commit
+    run -> a round for all new input -> the poll decides it (`negotiation/polling.py`) -> summary
 
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
@@ -9,29 +9,25 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
-from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
+from negotiation.closing import cancel_room, record_failure, unseat_erased, watch_deadline
 from negotiation.deadline import find_llm_time, is_closing
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
-from negotiation.lifecycle import find_close_reason
-from negotiation.mediator import Mediator
 from negotiation.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
-from negotiation.passes import Chair, list_passes_of_round
+from negotiation.polling import Poll
 from negotiation.summary import summarise_room
-from negotiation.tally import Count
 from negotiation.turns import Chat, Turn
 from parley.errors import RequestError
-from parley.events.room import PassStarted, RoomSummarised
+from parley.events.room import RoomSummarised
 from parley.llm.cause import limit_llm_time
-from parley.ports import Learner, Participant
+from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, ProfileChanged, Vote
 
 
 async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """Run a debate as an AutoGen team. This is the `Chat` of a server."""
-    from negotiation.group_chat import run_team  # Only a process that holds a debate loads AutoGen.
+    """Give the turns to the agents of an AutoGen team. This is the `Chat` of a server."""
+    from negotiation.group_chat import run_team  # Only a process in which twins speak loads AutoGen.
 
     await run_team(opening, twins, mediator)
 
@@ -43,10 +39,8 @@ class Room:
         config: The frozen configuration.
         participants: The twins by person ID. People who have left the project are missing.
         journal: The room's event stream.
-        chat: Orders the turns of a debate. By default, an AutoGen team does.
-        mediator: Writes the decision and its record. Without one, the count decides and code writes the record.
+        chat: Orders the turns of the twins that speak. By default, an AutoGen team does.
         project: Supplies the project's current context and its earlier rooms.
-        learner: Lets twins learn an agreement to the mediator's own option, once the room adopts that.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
@@ -58,10 +52,8 @@ class Room:
         participants: Mapping[str, Participant],
         journal: RoomJournal,
         chat: Chat = hold_group_chat,
-        mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
-        learner: Learner | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
@@ -71,9 +63,7 @@ class Room:
         self._journal = journal
         self._history = journal.history
         self._chat = chat
-        self._mediator = mediator
         self._context = RoundContext(journal, project)
-        self._learner = learner
         self._load_twins = load_twins
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available
@@ -168,84 +158,11 @@ class Room:
             await self._journal.run_unless(self._decide(), is_stopped)
 
     async def _decide(self) -> None:
-        """Take the round to its result: hold a pass if one is due, count, and commit.
-
-        A vote alone calls no twin, unless it closes the room.
+        """Take the round to its committed result.
 
         Raises:
             RoundSuperseded: Something has come in meanwhile that calls for a new round.
         """
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
-        chair = Chair(self._journal, twins, self._participants, self._chat, self._mediator)
-
-        if self._is_pass_due():
-            await chair.hold_pass(PassStarted(is_closing=is_closing(self._history)))
-        count = await twins.count()
-
-        if self._can_resume_pass(count):
-            await chair.hold_pass(PassStarted(is_closing=is_closing(self._history)))
-            count = await twins.count()
-
-        if find_close_reason(self._history, count.result, self._participants):
-            count = await self._prepare_closing(twins, chair)
-
-        if self._is_superseded():
-            raise RoundSuperseded
-
-        async with self._context.check_decisions(count.result):
-            await commit_result(self._journal, count.result, self._participants, count, self._learner)
-
-    async def _prepare_closing(self, twins: Panel, chair: Chair) -> Count:
-        """Return the final count before closing, from fresh ballots, so that every hard limit is checked once more.
-
-        A last pass first hears any new messages. If the mediator's record does not fit the winner, it is rewritten
-        once.
-        """
-        if self._needs_last_pass():
-            await chair.hold_pass(PassStarted(is_closing=True))
-        count = await twins.count(afresh=True)
-
-        if self._needs_rewrite(count):
-            await chair.hold_pass(PassStarted(is_closing=True, is_rewrite=True))
-            count = await twins.count()
-        return count
-
-    def _is_pass_due(self) -> bool:
-        """Return whether a pass was interrupted, is wanted, or was postponed and can wait no longer."""
-        if not self._config.has_debate:
-            return False
-
-        debate = self._history.debate
-        if debate.running or debate.is_pass_wanted:
-            return True
-        return debate.is_postponed and is_closing(self._history)
-
-    def _can_resume_pass(self, count: Count) -> bool:
-        """Return whether a pass was postponed, and the count shows that the LLM is back and no text is awaited."""
-        return self._history.debate.is_postponed and not count.result.waiting_for
-
-    def _needs_last_pass(self) -> bool:
-        """Return whether messages are unheard, or a pass is still postponed in a room that closes by itself."""
-        debate = self._history.debate
-        is_owed = debate.is_postponed and not is_closing(self._history)
-        return self._config.has_debate and (debate.has_unheard or is_owed)
-
-    def _needs_rewrite(self, count: Count) -> bool:
-        """Return whether the winner lacks a text of the mediator, who has not tried to write one in this round."""
-        if not self._config.has_debate or self._mediator is None:
-            return False
-        if self._history.debate.find_text(count.result.winner):
-            return False
-        if count.awaits_consent:  # A yes would adopt the proposal's text.
-            return False
-        return not any(held.start.is_rewrite or held.has_failed for held in list_passes_of_round(self._history))
-
-    def _is_superseded(self) -> bool:
-        """Return whether a submission awaits counting, without which this count must not be published.
-
-        Votes wait for the next round, because a stream of them must not keep a count from finishing. Where people wait
-        to see what leads, so do changes to a profile, which stream in during an import. No room closes without them.
-        """
-        can_wait = (Vote, Agreed, ProfileChanged) if self._config.wait_for_people else (Vote, Agreed)
-        return any(not isinstance(submission, can_wait) for submission in self._history.list_new_submissions())
+        await Poll(self._journal, twins, self._context, self._participants, self._chat).decide()

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Literal, assert_never
 
-from negotiation.debate import Debate
+from negotiation.conversation import Conversation
 from negotiation.options.candidates import fill_issues
 from negotiation.people.config_changes import apply_submissions
 from negotiation.people.consent import ConsentLog
@@ -24,8 +24,6 @@ from parley.events.room import (
     CandidatesParsed,
     ContextRead,
     DaysProposed,
-    PassEnded,
-    PassStarted,
     PoolBuilt,
     PositionWritten,
     ResultReached,
@@ -36,7 +34,6 @@ from parley.events.room import (
     RoundStarted,
     Submitted,
     SupersessionConfirmed,
-    TextDrafted,
     TwinAbsent,
     TwinReplied,
 )
@@ -60,7 +57,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-RoomPhase = Literal["understanding", "positions", "debate", "mediation", "ballots", "check", "recount", "done"]
+RoomPhase = Literal["understanding", "ballots", "recount", "done"]
 
 
 @dataclass
@@ -129,7 +126,6 @@ class RoomHistory:
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
         changed_version: The stream version of the latest input that can change the summary.
-        count_version: That of the latest event that can change a count, unlike a silent twin or mediator.
         summary_version: The stream version up to which the stored summary includes such input.
     """
 
@@ -142,9 +138,8 @@ class RoomHistory:
         self.open_since: datetime | None = None
         self.changed_version = 0
         self.summary_version = 0
-        self.count_version = 0
         self.consents = ConsentLog()
-        self.debate = Debate()
+        self.conversation = Conversation()
 
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
@@ -212,12 +207,8 @@ class RoomHistory:
 
     def find_llm_failure(self) -> LlmFailure | None:
         """Return why the current round lacks an answer of the LLM. An outage comes first."""
-        latest = self.debate.current
         failures = {ballot.llm_failure for ballot in self.current.ballots.values()}
         failures.add(self.get_context().llm_failure)
-        if latest and latest.end and not latest.start.is_rewrite:
-            failures.add(latest.end.llm_failure)
-
         if "unavailable" in failures:
             return "unavailable"
         return "failed" if "failed" in failures else None
@@ -234,23 +225,13 @@ class RoomHistory:
 
     @property
     def phase(self) -> RoomPhase:
-        """The step that the room is at: "understanding" for a draft, a step of a pass or a count, or "done"."""
+        """The step that the room is at: "understanding" for a draft, a first count, a later one, or "done"."""
         if self.status == "draft":
             return "understanding"
         if self.is_settled:
             return "done"
 
-        running = self.debate.running
-        if running is None:
-            return "recount" if self.completed_rounds else "ballots"
-        if running.drafts or running.start.is_rewrite:
-            return "check"
-        if not running.has_opened.issuperset(self.get_config().proposal.participants):
-            return "positions"
-
-        speakers = set(filter(self.debate.may_reply, running.has_opened))
-        has_all_turns = running.has_replied >= speakers and self.current.ballots.keys() >= running.has_opened
-        return "mediation" if has_all_turns and self.get_config().model else "debate"
+        return "recount" if self.completed_rounds else "ballots"
 
     @property
     def is_secret(self) -> bool:
@@ -330,24 +311,17 @@ class RoomHistory:
             context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
 
-    def build_proposal(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Build the question that a round votes on: all candidates, less those that the project's context rules out.
-
-        `draft` is an unchecked proposal of the mediator, in place of the one that stands.
-        """
+    def build_proposal(self, record: CountState) -> RoomQuestion:
+        """Build the question that a round votes on: all candidates, less those that the project's context rules out."""
         if record.result is None:
-            return apply_context(self.merge_candidates(record, draft))
+            return apply_context(self.merge_candidates(record))
         if record.number not in self._proposals:
             self._proposals[record.number] = apply_context(self.merge_candidates(record))
         return self._proposals[record.number]
 
-    def merge_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Build a round's question, with every candidate that twins, the mediator and people had added.
-
-        Args:
-            draft: An unchecked proposal of the mediator, in place of the one that stands.
-        """
-        merged = self.merge_unparsed_candidates(record, draft)
+    def merge_candidates(self, record: CountState) -> RoomQuestion:
+        """Build a round's question, with every candidate that twins and people had added."""
+        merged = self.merge_unparsed_candidates(record)
         if not record.parsed:
             return merged
 
@@ -358,21 +332,17 @@ class RoomHistory:
             issues.append(issue.with_candidates(candidates))
         return merged.with_issues(issues)
 
-    def merge_unparsed_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
-        """Build a round's question with all added candidates as they were proposed, without parsed times or prices.
-
-        `draft` is an unchecked proposal of the mediator, in place of the one that stands.
-        """
+    def merge_unparsed_candidates(self, record: CountState) -> RoomQuestion:
+        """Build a round's question with all added candidates as they were proposed, without parsed times or prices."""
         end = record.result_event.version if record.result_event else self.version
-        added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
+        added = [*record.days.values(), *self.conversation.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
         added += [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
-        mediated = draft or self.debate.find_mediated(record.input_version, end)
-        return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
+        return fill_issues(fill_shortlists(self.get_config(record).proposal), added)
 
     def find_lost_candidates(self, record: CountState) -> dict[str, str]:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
-        if not self.debate.has_hidden_since(record.input_version):
+        if not self.conversation.has_hidden_since(record.input_version):
             return {}
 
         now = self.merge_unparsed_candidates(CountState(record.number, self.version, days=record.days))
@@ -438,12 +408,12 @@ class RoomHistory:
 
     def hide_words_as_in(self, later: "RoomHistory") -> None:
         """Hide, in this earlier state of a room, the words that have been hidden or replaced by a `later` one."""
-        for then, now in zip(self.debate.contributions, later.debate.contributions, strict=False):
+        for then, now in zip(self.conversation.contributions, later.conversation.contributions, strict=False):
             then.hidden_at = now.hidden_at
             then.withdrawal = now.withdrawal
 
-        standing = {message.id for message in later.debate.list_messages()}
-        for then in self.debate.messages:
+        standing = {message.id for message in later.conversation.list_messages()}
+        for then in self.conversation.messages:
             if then.content.id not in standing and not then.content.proposed:
                 then.hidden_at = then.hidden_at or later.version
 
@@ -472,7 +442,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     """Advance a room's state by the next event of its stream."""
     history.last = stored
     history.consents.record(stored)
-    history.debate.record(stored)
+    history.conversation.record(stored)
 
     event = stored.event
     record = history.current
@@ -481,8 +451,6 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 
     _advance_status(history, stored)
     _track_summary(history, stored)
-    if not _is_silence(event):
-        history.count_version = stored.version
 
     match event:
         case RoomOpened(config=config):
@@ -516,8 +484,8 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
             record.questions |= {question.id: question for question in result.questions}
         case SupersessionConfirmed():
             record.confirmations += (event,)
-        case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded():
-            pass  # the debate has them
+        case PositionWritten() | TwinReplied():
+            pass  # the conversation has them
         case ActionRecorded() | RoomSummarised():
             pass
         case Submitted():
@@ -552,13 +520,6 @@ def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
             history.changed_version = stored.version
         case SupersessionConfirmed():
             history.changed_version = stored.version
-
-
-def _is_silence(event: RoomEvent) -> bool:
-    """Return whether an event only says that a twin or the mediator added nothing."""
-    if isinstance(event, PassEnded):
-        return not (event.text or event.llm_failure)
-    return isinstance(event, TwinReplied) and event.message is None
 
 
 def _names_any(question: Question, labels: dict[str, str]) -> bool:

@@ -9,7 +9,7 @@ from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_d
 from negotiation.outcomes.personal import describe_work
 from negotiation.outcomes.responses import find_leader, find_response
 from negotiation.outcomes.turnout import get_turnout
-from negotiation.record import state_decision, state_result
+from negotiation.record import state_result
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance
@@ -32,8 +32,7 @@ def summarise_room(history: RoomHistory) -> Summary:
     decided = history.decision.result if history.decision else None
     warnings = [] if history.is_cancelled else list_warnings(config.proposal)
     closings = tuple(describe_closing(history, record) for record in history.closings)
-    decision = state_decision(history, decided) if decided else ""
-    plain_decision = state_result(history, decided) if decided else ""
+    decision = state_result(history, decided) if decided else ""
 
     return Summary(
         version=history.version,
@@ -51,7 +50,6 @@ def summarise_room(history: RoomHistory) -> Summary:
         is_best_guess=bool(shown and shown.is_best_guess),
         winner=_name_winner(history, shown) if shown else None,
         decision=decision,
-        plain_decision="" if plain_decision == decision else plain_decision,
         closings=closings,
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),
@@ -79,7 +77,7 @@ def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
 def _name_winner(history: RoomHistory, result: Result) -> str | None:
     """Return the winner's label for the summary, or None if there is no winner or it may yet be withdrawn.
 
-    What a twin or the mediator has proposed can be withdrawn until it is adopted.
+    What a twin has proposed can be withdrawn until it is adopted.
     """
     asked = history.get_config(history.last_count).proposal
     if result.winner is None:

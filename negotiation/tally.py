@@ -1,6 +1,6 @@
 """Count a room. The result is a pure function of the twins' ballots and people's own votes.
 
-ballots and own votes -> listed options -> voting rule -> the mediator's proposal against the leader -> questions
+ballots and own votes -> listed options -> voting rule -> questions
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -9,8 +9,7 @@ from datetime import datetime
 from statistics import fmean
 
 from negotiation.confirmations import Confirmations
-from negotiation.options.candidates import remove_mediated
-from negotiation.options.opinions import Opinions, index_targets
+from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool, select_members
 from negotiation.outcomes.attendance import (
     confirm_acceptance,
@@ -19,7 +18,6 @@ from negotiation.outcomes.attendance import (
     list_missed_times,
     list_not_attending,
 )
-from negotiation.outcomes.mediated import Challenge, admit_mediated
 from negotiation.outcomes.turnout import count_turnout
 from negotiation.outcomes.unknowns import (
     collect_impossible,
@@ -28,7 +26,7 @@ from negotiation.outcomes.unknowns import (
     list_unknown_owners,
     turn_against,
 )
-from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_silent
+from negotiation.outcomes.winner import Ending, TallyInput, find_winner, list_silent
 from negotiation.people.counted import apply_own_vote, count_ballot
 from negotiation.people.own_vote import OwnVote
 from negotiation.questions import ask_to_mark, select_questions
@@ -54,54 +52,34 @@ _UNREAD_CONTEXT = "The LLM could not read the notes and standing decisions."
 
 @dataclass(frozen=True)
 class Count:
-    """One count of a room, and what the mediator may know of it.
+    """One count of a poll.
 
     Attributes:
         proposal: The question with every candidate that was counted.
-        pool: The listed options, and last the mediator's proposal if it keeps the terms of the question.
-        counted: Each person's ratings on those.
-        leader: The winner, if there is one.
-        is_disputed: Somebody is clearly against the leader or a part of it, or a set has a contested item.
-        is_deadlocked: Each listed option is ruled out, has somebody against it, or leaves most people cold.
-        ruled_out: The labels of what cannot win.
-        mediated_failure: Why the mediator's proposal does not lead, without names. Empty if it does, or there is none.
-        is_mediated_possible: It keeps the terms of the question, and nobody vetoes it.
-        awaits_consent: Nothing else can win, and it would if people lifted the vetoes of which their twins are unsure.
+        counted: Each person's ratings on the options of the `pool`.
+        is_deadlocked: Each option is ruled out, has somebody against it, or leaves most people cold.
     """
 
     proposal: RoomQuestion
     pool: Pool
     counted: dict[str, CountedBallot]
     result: Result
-    leader: Option | None
-    is_disputed: bool
     is_deadlocked: bool
-    ruled_out: list[str]
-    mediated_failure: str
-    is_mediated_possible: bool
-    awaits_consent: bool
 
 
-def count_room(
-    history: RoomHistory,
-    now: datetime,
-    members: Collection[str],
-    draft: Option | None = None,
-    known: Sequence[Pool] = (),
-) -> Count:
+def count_room(history: RoomHistory, now: datetime, members: Collection[str], known: Sequence[Pool] = ()) -> Count:
     """Count the current round. With tasks, this may block for seconds.
 
     Args:
         now: Earlier times cannot win.
         members: Who has access to the room. Only they are awaited.
-        draft: An unchecked proposal of the mediator, to count in place of the one that stands.
         known: Pools that are not journalled yet, whose task plans need not be solved again.
     """
-    teller = _Teller(history, now, draft)
+    teller = _Teller(history, now)
     contest = teller.hold_contest(known)
     result = teller.build_result(contest)
 
-    pool = contest.whole.pool
+    pool = contest.inputs.pool
     counted = {ballot.person: ballot for ballot in contest.counted}
     if teller.config.wait_for_people:
         record = replace(history.current, pool=pool, counted=counted)
@@ -113,13 +91,7 @@ def count_room(
         pool=pool,
         counted=counted,
         result=result,
-        leader=contest.ending.winner,
-        is_disputed=_is_disputed(contest),
-        is_deadlocked=_is_deadlocked(contest.listed),
-        ruled_out=_list_ruled_out(contest.listed),
-        mediated_failure=contest.challenge.find_failure() if contest.challenge else teller.breach,
-        is_mediated_possible=contest.challenge is not None and contest.challenge.is_possible,
-        awaits_consent=contest.challenge is not None and contest.challenge.awaits_consent,
+        is_deadlocked=_is_deadlocked(contest.inputs),
     )
 
 
@@ -136,47 +108,31 @@ class _Contest:
     """Who wins.
 
     Attributes:
-        listed: The listed options alone.
-        whole: Those and the mediator's proposal.
-        counted: The ballots of `whole`, still with the vetoes against an option that the organiser has `accepted`.
+        counted: The ballots of `inputs`, still with the vetoes against an option that the organiser has `accepted`.
     """
 
-    listed: TallyInput
-    whole: TallyInput
+    inputs: TallyInput
     counted: Sequence[CountedBallot]
     ending: Ending
-    challenge: Challenge | None = None
     accepted: Attendance | None = None
-
-    @property
-    def deciding(self) -> TallyInput:
-        """The inputs that the winner is from."""
-        return self.whole if self.ending.winner and self.ending.winner.wording else self.listed
 
 
 class _Teller:
     """Gathers the ballots of the current round, and takes them through the steps of a count."""
 
-    def __init__(self, history: RoomHistory, now: datetime, draft: Option | None) -> None:
+    def __init__(self, history: RoomHistory, now: datetime) -> None:
         self._history = history
         self._record = history.current
         self._now = now
         self._submissions = history.get_submissions(self._record)
         self.config = history.get_config(self._record)
 
-        merged = history.merge_candidates(self._record, draft)
-        listed = remove_mediated(merged)
+        merged = history.merge_candidates(self._record)
         self.proposal = apply_context(merged)
-        self._listed = apply_context(listed)
-        self._excluded = list_violations(listed) if listed.project_context.rules else []
+        self._excluded = list_violations(merged) if merged.project_context.rules else []
 
         self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
         self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
-
-        self._mediated: Option | None = None
-        self.breach = ""
-        if draft or merged.mediated:
-            self._mediated, self.breach = admit_mediated(Opinions(self.proposal, self._ballots, now))
 
     def _gather_ballots(self) -> Iterator[Ballot]:
         """Yield the ballot of each person who holds a veto, with their own vote applied.
@@ -185,110 +141,76 @@ class _Teller:
         """
         for person, own in self.votes.items():
             cast = self._record.ballots.get(person) or recall_ballot(person, self._submissions, self.proposal)
-            if cast is None and not (own.is_given or own.agreements):
+            if cast is None and not own.is_given:
                 continue
 
             cast = level_unknowns(cast) if cast else Ballot(person=person)
             is_removed = person in self.config.removed
-            if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
-                cast = _forget_draft(cast, self.proposal)
             ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
             if not is_removed or _may_veto(ballot, own):
                 yield ballot
 
     def hold_contest(self, known: Sequence[Pool]) -> _Contest:
-        """Apply the voting rule to the listed options, and put the mediator's proposal against their leader.
-
-        The task plans in `known` pools are reused.
-        """
-        listed = self._count_listed(self._ballots, known)
-        whole = self._add_mediated(listed)
-        ending = find_winner(listed)
-
+        """Apply the voting rule. The task plans in `known` pools are reused."""
+        inputs = self._count_listed(self._ballots, known)
+        ending = find_winner(inputs)
         offer = self._history.find_accepted(self._record) if ending.outcome == "all_vetoed" else None
-        accepted = confirm_acceptance(listed, offer) if offer else None
+        accepted = confirm_acceptance(inputs, offer) if offer else None
         if accepted:
-            listed = excuse_absences(listed, accepted)
-            excused = excuse_absences(whole, accepted)
-            return _Contest(listed, excused, whole.counted, find_winner(listed), accepted=accepted)
-
-        if self._mediated is None:
-            return _Contest(listed, whole, whole.counted, ending)
-        challenge = Challenge(whole, self._mediated, ending.winner)
-        if not challenge.find_failure():
-            ending = check_quorum(whole, self._mediated)
-        elif ending.outcome == "no_candidates" and not challenge.is_possible:
-            ending = Ending("all_vetoed")
-        elif ending.outcome == "no_candidates":
-            ending = Ending("none_acceptable" if whole.opinions.voters else "no_opinion")
-        return _Contest(listed, whole, whole.counted, ending, challenge)
+            excused = excuse_absences(inputs, accepted)
+            return _Contest(excused, inputs.counted, find_winner(excused), accepted)
+        return _Contest(inputs, inputs.counted, ending)
 
     def _count_listed(self, ballots: Mapping[str, Ballot], known: Sequence[Pool]) -> TallyInput:
         """Build the pool of listed options, and everybody's ratings on them."""
-        opinions = Opinions(self._listed, ballots, self._now)
+        opinions = Opinions(self.proposal, ballots, self._now)
         last_filled = next((record.pool for record in reversed(self._history.rounds) if record.options), None)
         earlier = list(filter(None, (self._record.pool, last_filled, *known)))
         pool = build_pool(opinions, self.config.make_rng("pool"), earlier)
         counted = self._count_ballots(opinions, pool.options)
         return TallyInput(self.config, opinions, pool, counted, list(self._record.absences.values()), self._excluded)
 
-    def _add_mediated(self, listed: TallyInput) -> TallyInput:
-        """Return the inputs with the mediator's proposal, if there is one, and everybody's rating on it."""
-        if self._mediated is None:
-            return listed
-
-        opinions = Opinions(self.proposal, self._ballots, self._now)
-        before = {ballot.person: ballot for ballot in listed.counted}
-        counted = []
-        for ballot in self._count_ballots(opinions, [self._mediated]):
-            rest = before.get(ballot.person) or CountedBallot(person=ballot.person, ratings=())
-            counted.append(ballot.replace(ratings=rest.ratings + ballot.ratings, agreed=rest.agreed + ballot.agreed))
-
-        pool = listed.pool.replace(options=(*listed.options, self._mediated))
-        return replace(listed, opinions=opinions, pool=pool, counted=counted)
-
     def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
         """Return each person's ratings on these whole options, or nothing without options."""
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
-    def list_delegating(self, contest: _Contest) -> set[str]:
-        """Return who leaves the remaining ratings to their twin: by saying so, or by agreeing to the winner."""
-        return {person for person, own in self.votes.items() if own.has_delegated or _agrees(own, contest)}
+    def _list_delegating(self) -> set[str]:
+        """Return who leaves the remaining ratings to their twin."""
+        return {person for person, own in self.votes.items() if own.has_delegated}
 
     def build_result(self, contest: _Contest) -> Result:
         """Build the result of a contest, with who attends, what is still in doubt, and what people are asked."""
-        inputs = contest.deciding
-        whole = contest.whole
+        inputs = contest.inputs
         ending = contest.ending
         winner = contest.ending.winner
-        members = _list_members(inputs, winner) if winner else ()
+        members = _list_members(inputs) if winner else ()
         not_attending = list_not_attending(inputs, winner, contest.accepted) if winner else ()
         context = _cite_context(inputs, winner)
 
-        confirmations = Confirmations(whole, ending, self._submissions, self.votes, members, not_attending)
+        confirmations = Confirmations(inputs, ending, self._submissions, self.votes, members, not_attending)
         pending = tuple(confirmations.list_pending(context))
         decisive = self._list_decisive(contest)
-        delegating = self.list_delegating(contest)
-        awaited = self._list_awaited(contest.listed.opinions) - delegating
+        delegating = self._list_delegating()
+        awaited = self._list_awaited(contest.inputs.opinions) - delegating
         scorers = {person for person, own in self.votes.items() if own.scores}  # They rate whole options, not rows.
         required = confirmations.list_questions()
         unrated = awaited | (decisive - scorers)
-        questions = select_questions(whole, ending, required, unrated, delegating, self._submissions)
+        questions = select_questions(inputs, ending, required, unrated, delegating, self._submissions)
         blind_questions = None
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *map(ask_to_mark, sorted(awaited)))
 
         llm_failure = self._history.find_llm_failure()
-        silent = list_silent(whole)
+        silent = list_silent(inputs)
         ballots = self._ballots.values()
         is_unheard = any((ballot.gaps or ballot.is_awaited) and ballot.scored_by == "twin" for ballot in ballots)
-        is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
+        is_blind = ending.outcome == "decided_by_few" and len(silent) == inputs.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
 
         return Result(
             outcome="incomplete" if is_incomplete else ending.outcome,
             winner=winner,
-            tally=_build_tally(whole, ending),
+            tally=_build_tally(inputs, ending),
             provisional=bool(winner and (pending or llm_failure == "unavailable")),
             is_best_guess=bool(winner and (decisive or is_blind)),
             pending=pending,
@@ -297,7 +219,7 @@ class _Teller:
             questions=tuple(questions),
             blind_questions=blind_questions,
             members=members,
-            ineligible=tuple(contest.listed.eligibility.ineligible),
+            ineligible=tuple(contest.inputs.eligibility.ineligible),
             best_attended=list_best_attended(inputs) if ending.outcome == "all_vetoed" else (),
             accepted=contest.accepted if winner else None,
             not_attending=not_attending,
@@ -310,16 +232,16 @@ class _Teller:
     def _list_decisive(self, contest: _Contest) -> set[str]:
         """Return the people whose unknown ratings could change the winner, or bring one about."""
         winner = contest.ending.winner
-        if contest.accepted or (winner and winner.wording):
+        if contest.accepted:
             return set()
 
-        opinions = contest.listed.opinions
+        opinions = contest.inputs.opinions
         unknowns = find_unknowns(opinions, self.votes, ignored=collect_impossible(opinions))
         if winner is None:
             return set(unknowns) if contest.ending.outcome in ("no_opinion", "none_acceptable") else set()
 
         if unknowns:
-            worst_case = self._count_listed(turn_against(winner, unknowns, opinions), [contest.listed.pool])
+            worst_case = self._count_listed(turn_against(winner, unknowns, opinions), [contest.inputs.pool])
             rival = find_winner(worst_case).winner
             if rival is None or rival.id != winner.id:
                 return set(unknowns)
@@ -343,24 +265,9 @@ class _Teller:
         return awaited
 
 
-def _agrees(own: OwnVote, contest: _Contest) -> bool:
-    """Return whether a person has agreed to a contest's winner."""
-    winner = contest.ending.winner
-    return winner is not None and own.find_agreement(winner) is not None
-
-
-def _forget_draft(ballot: Ballot, proposal: RoomQuestion) -> Ballot:
-    """Return a ballot without its ratings on the mediator's dropped draft and on candidates that are gone."""
-    issues = []
-    for issue in ballot.ratings:
-        kept = [rating for rating in issue.ratings if proposal.find_candidate(issue.issue, rating.option)]
-        issues.append(issue.replace(ratings=kept))
-    return ballot.replace(ratings=issues, mediated=None)
-
-
 def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
     """Return whether a ballot or its person's own scores hold anything that could rule an option out."""
-    has_veto = any(rating.veto or rating.avoidable_veto for rating in index_targets(ballot).values())
+    has_veto = any(rating.veto or rating.avoidable_veto for rating in ballot.index_ratings().values())
     return has_veto or bool(ballot.clashes) or any(whole.score < REFUSED_BELOW for whole in own.scores.values())
 
 
@@ -389,17 +296,10 @@ def _cite_context(inputs: TallyInput, winner: Option | None) -> tuple[ContextChe
     return tuple(dict.fromkeys(checks))
 
 
-def _list_members(inputs: TallyInput, winner: Option) -> tuple[Member, ...]:
-    """Return for each item of every set whether it is in, optional or out.
-
-    A set that the mediator has proposed has exactly its own items.
-    """
+def _list_members(inputs: TallyInput) -> tuple[Member, ...]:
+    """Return for each item of every set whether it is in, optional or out."""
     sets = (issue for issue in inputs.proposal.issues if isinstance(issue, SubsetIssue))
-    members = tuple(member for issue in sets for member in select_members(issue, inputs.opinions))
-    if not winner.wording:
-        return members
-
-    return tuple(item.replace(status="in" if (item.issue, item.id) in winner.parts else "out") for item in members)
+    return tuple(member for issue in sets for member in select_members(issue, inputs.opinions))
 
 
 def _build_tally(inputs: TallyInput, ending: Ending) -> Tally:
@@ -441,7 +341,7 @@ def _list_vetoes(inputs: TallyInput) -> Iterator[VetoRecord]:
 def _list_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple[VetoedPart, ...]:
     """Return the parts for which a person vetoes an option. There are none if they veto only the whole."""
     parts = sorted(option.parts)
-    if len(parts) > 1 or option.wording:
+    if len(parts) > 1:
         parts = [part for part in parts if inputs.opinions.get_rating(person, *part).veto]
     return tuple(VetoedPart(issue=issue, candidate=candidate) for issue, candidate in parts)
 
@@ -449,26 +349,6 @@ def _list_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple
 def _is_against(rating: Rating) -> bool:
     """Return whether a rating is a clear opinion against something."""
     return rating.is_clear and rating.score < _AGAINST_BELOW
-
-
-def _is_disputed(contest: _Contest) -> bool:
-    """Return whether somebody is clearly against the leader or a part of it, or a set has a contested item.
-
-    The mediator's proposal is judged only as a whole: its conditions may answer what people hold against its parts.
-    """
-    inputs = contest.deciding
-    leader = contest.ending.winner
-    if leader is None:
-        return False
-
-    ratings = list(inputs.collect_ratings(leader).values())
-    if leader.wording:
-        return any(map(_is_against, ratings))
-
-    for issue, candidate in inputs.proposal.list_parts(leader):
-        people = [candidate.id] if issue.subject_kind == "task" else inputs.opinions.people
-        ratings += (inputs.opinions.get_rating(person, issue.name, candidate.id) for person in people)
-    return any(map(_is_against, ratings)) or any(member.contested for member in _list_members(inputs, leader))
 
 
 def _is_deadlocked(inputs: TallyInput) -> bool:
@@ -479,19 +359,3 @@ def _is_deadlocked(inputs: TallyInput) -> bool:
         if option.id in inputs.viable and not (is_lukewarm or any(map(_is_against, clear))):
             return False
     return True
-
-
-def _list_ruled_out(inputs: TallyInput) -> list[str]:
-    """Return the labels of what cannot win, for the mediator.
-
-    They are sorted, so that the order gives away no cause. Vetoed tasks are left out, as they would name their person.
-    """
-    labels = {barred.label for barred in (*inputs.excluded, *inputs.config.proposal.list_over_budget())}
-    labels.update(part.label for part in inputs.eligibility.ineligible if part.reason == "past")
-    labels.update(veto.label for veto in _list_vetoes(inputs) if not veto.parts)
-
-    for issue in inputs.proposal.shared_issues:
-        for candidate in issue.candidates:
-            if inputs.opinions.list_vetoers(issue, candidate.id):
-                labels.add(candidate.label if issue.judges_candidates else f"{issue.name}: {candidate.label}")
-    return sorted(filter(None, labels))

@@ -1,4 +1,4 @@
-"""Who speaks in a debate, what they hear, and what orders their turns."""
+"""Who speaks in a room, what they hear, and what orders their turns."""
 
 import asyncio
 from collections.abc import Callable, Collection, Coroutine, Iterable, Mapping, Sequence
@@ -9,7 +9,7 @@ from parley.identity import derive_id
 from parley.rooms.debate import Message
 
 MAX_SPEAKERS = 12
-"""With more, there are no replies."""
+"""With more, twins take no turns in a team."""
 MAX_HEARD = 24
 """Of so many people, drawn at random, an LLM reads the positions and notes."""
 _MAX_COMMENTS = 50  # the latest
@@ -39,7 +39,7 @@ async def run_together[T](calls: Iterable[Coroutine[Any, Any, T]]) -> list[T]:
 def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
     """Return the participants among `members` whose twins may reply, sorted. Nobody if over `MAX_SPEAKERS` may."""
     seated = sorted(history.get_config(history.current).proposal.participants)
-    speakers = [person for person in seated if person in members and history.debate.may_reply(person)]
+    speakers = [person for person in seated if person in members and history.conversation.may_reply(person)]
     return speakers if len(speakers) <= MAX_SPEAKERS else []
 
 
@@ -49,10 +49,10 @@ def draw_heard(history: RoomHistory) -> list[str]:
     The room's seed fixes the draw.
     """
     config = history.get_config(history.current)
-    debate = history.debate
-    posted = {message.person for message in debate.list_messages() if message.kind == "position"}
+    said = history.conversation
+    posted = {message.person for message in said.list_messages() if message.kind == "position"}
     seated = config.proposal.participants
-    people = [person for person in seated if person in posted or debate.get_note(person)]
+    people = [person for person in seated if person in posted or said.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
     return sorted(people[:MAX_HEARD])
 
@@ -63,7 +63,7 @@ def list_heard(history: RoomHistory) -> list[Message]:
     They are oldest first.
     """
     drawn = draw_heard(history)
-    messages = history.debate.list_messages()
+    messages = history.conversation.list_messages()
     latest = [message.id for message in messages if message.kind != "position"][-_MAX_COMMENTS:]
     return [
         message

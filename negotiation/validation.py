@@ -6,10 +6,9 @@ its person's removal.
 
 from collections.abc import Hashable, Iterable, Mapping
 
-from negotiation.options.opinions import Target, index_targets, make_unknown_rating
+from negotiation.options.opinions import Target
 from negotiation.people.submissions import Submissions
 from parley.errors import VoteError
-from parley.options import MEDIATED
 from parley.rooms.ballots import Ballot, Clash, IssueRatings, Rating, Veto
 from parley.rooms.question import RoomQuestion
 
@@ -32,10 +31,9 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
     _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.limits)])
     _check_evidence(ballot.working_hours.evidence if ballot.working_hours else ())
 
-    ratings = {target: _admit_rating(rating) for target, rating in index_targets(ballot).items()}
+    ratings = {target: _admit_rating(rating) for target, rating in ballot.index_ratings().items()}
     admitted = Ballot(
         person=person,
-        struck_lines=ballot.struck_lines,
         clashes=tuple(clash.replace(veto=_admit_veto(clash.veto)) for clash in ballot.clashes if clash.parts),
         sum_limits=ballot.sum_limits,
         importance=ballot.importance,
@@ -51,6 +49,7 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
         booking_version=ballot.booking_version,
         vetoed_since=ballot.vetoed_since,
         limits_digest=ballot.limits_digest,
+        limits_version=ballot.limits_version,
     )
     return _set_ratings(admitted, ratings, proposal)
 
@@ -108,7 +107,7 @@ def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuesti
 
     This happens when the LLM fails, or when a dish is added again without its ingredients.
     """
-    ratings = index_targets(ballot)
+    ratings = ballot.index_ratings()
     doubtful = [target for target, rating in ratings.items() if rating.status == "unknown"]
     if not doubtful:
         return ballot
@@ -128,7 +127,7 @@ def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Ratin
     vetoes: dict[Hashable, dict[Target, Rating]] = {}
     for version, ballot in submissions.log.ballots.get(person, ()):
         diff = submissions.log.compare(version, submissions.version)
-        for target, rating in sorted(index_targets(ballot).items(), key=lambda rated: rated[1].veto is not None):
+        for target, rating in sorted(ballot.index_ratings().items(), key=lambda rated: rated[1].veto is not None):
             if target not in diff.removed:
                 ratings[target] = rating
             heirs = diff.list_heirs(target) if rating.veto else ()
@@ -150,7 +149,7 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
 
 
 def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: RoomQuestion) -> Ballot:
-    """Return the ballot with those of the `ratings` that concern the question's candidates and mediated proposal."""
+    """Return the ballot with those of the `ratings` that concern the question's candidates."""
     issues = []
     for issue in proposal.issues:
         targets = [(issue.name, candidate.id) for candidate in issue.candidates]
@@ -158,7 +157,4 @@ def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: Roo
         if own:
             issues.append(IssueRatings(issue=issue.name, ratings=own))
 
-    mediated = None
-    if proposal.mediated:
-        mediated = ratings.get((MEDIATED, proposal.mediated.id)) or make_unknown_rating(proposal.mediated.id)
-    return ballot.replace(ratings=issues, mediated=mediated)
+    return ballot.replace(ratings=issues)

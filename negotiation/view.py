@@ -7,11 +7,10 @@ from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from negotiation.comments import find_next_pass, is_debate_pending
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
-from negotiation.outcomes.personal import describe_for_person, quote_own_part
-from negotiation.outcomes.responses import choose_first_step, find_leader, find_response, is_asked_again
+from negotiation.outcomes.personal import describe_for_person
+from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
 from negotiation.parsing.interface import QuestionParser
@@ -22,8 +21,6 @@ from negotiation.visibility import Reader, Visibility
 from parley.cost import PricedCost
 from parley.events.room import (
     ActionRecorded,
-    PassEnded,
-    PassStarted,
     ResultReached,
     RoomOpened,
     RoundFailed,
@@ -36,7 +33,7 @@ from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
-from parley.rooms.outcomes import Awaited, FirstStep, Outcome, PersonResponse, Turnout
+from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
 from parley.rooms.public import (
     DecisionRecord,
     FailureFrame,
@@ -93,8 +90,6 @@ class RoomProgress(_Shown):
     is_reading: bool = Field(
         default=False, description="A twin was still reading at the last count. No room waits for a long history."
     )
-    next_pass_at: datetime | None = Field(default=None, description="When the twins will debate the new comments.")
-    is_debate_pending: bool = Field(default=False, description="A debate with an LLM is running or about to start.")
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
@@ -116,10 +111,8 @@ class YourPart(_Shown):
     ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
     response: PersonResponse = Field(description="Your answer, if it holds for what leads. Your twin gives none.")
     is_asked_again: bool = Field(description="You have answered before, but not on what leads now.")
-    first_step: FirstStep = Field(description="What to show first: what leads, to `agree` to, or the `ballot`.")
     for_you: list[str] = Field(description="What the result or what leads means for you: your tasks, time and price.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
-    passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
     may_reopen: bool = Field(
@@ -212,15 +205,9 @@ class RoomView:
         return self._history.is_settled
 
     @property
-    def is_debate_pending(self) -> bool:
-        """Whether a pass with an LLM is running or about to start."""
-        return is_debate_pending(self._history)
-
-    @property
     def turnout(self) -> Turnout | None:
-        """How many had answered at the last count. None before the first, or if the room waits for nobody."""
-        result = self._history.last_count.result
-        return result.turnout if result else None
+        """How many have answered. None if the room waits for nobody."""
+        return get_turnout(self._history)
 
     @property
     def own(self) -> OwnView:
@@ -272,8 +259,7 @@ class RoomView:
         if self._shown.publish_option(winner) is None:
             return []
         asked = self._history.get_config(self._shown.round).proposal
-        typed = describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
-        return [*quote_own_part(asked, record, person), *typed]
+        return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
 
     def build_state(self, timezone: str | None = None) -> RoomState:
         """Return the room in its API form, with its last result, as far as the reader may see it.
@@ -319,8 +305,6 @@ class RoomView:
                 turnout=get_turnout(history),
                 waiting_for=history.waiting_for,
                 is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
-                next_pass_at=find_next_pass(history),
-                is_debate_pending=self.is_debate_pending,
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),
@@ -330,17 +314,11 @@ class RoomView:
                 ballot=shown.find_own_ballot(),
                 response=find_response(history, person),
                 is_asked_again=is_asked_again(history, person),
-                first_step=choose_first_step(history, person),
                 for_you=self.describe_for_reader(record, timezone),
                 debate=shown.find_own_part(),
-                passes_left=history.debate.passes_left if config.has_debate else 0,
                 is_guest=self.reader.is_guest,
             ),
         )
-
-    def list_options(self) -> list[Option]:
-        """List the options that the reader sees."""
-        return self._shown.options
 
     def label_options(self) -> dict[str, str]:
         """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
@@ -392,14 +370,14 @@ class RoomView:
     def _is_observable(self, stored: StoredEvent) -> bool:
         """Return whether readers may know that this event happened.
 
-        They may know of the opening, submissions, rounds, passes, actions and the closing and, unless the poll is
-        secret, of interim results and failures. Of ballots, drafts, checks and private submissions, such as answers
+        They may know of the opening, submissions, rounds, actions and the closing and, unless the poll is
+        secret, of interim results and failures. Of ballots and private submissions, such as answers
         and profile changes, they notice only that the room counts again.
         """
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
                 return False
-            case RoomOpened() | Submitted() | RoundStarted() | PassStarted() | PassEnded() | ActionRecorded():
+            case RoomOpened() | Submitted() | RoundStarted() | ActionRecorded():
                 return True
             case ResultReached(closed_by=None) | RoundFailed():
                 return not self._history.is_secret
@@ -409,7 +387,7 @@ class RoomView:
     @cached_property
     def _posted(self) -> dict[int, str]:
         """The IDs of the posted messages, by stream version."""
-        return {message.version: message.content.id for message in self._history.debate.messages}
+        return {message.version: message.content.id for message in self._history.conversation.messages}
 
     @cached_property
     def _conversation(self) -> dict[str, PublicMessage]:

@@ -2,7 +2,7 @@
 
 A twin's ballot and a note are for their person. Participants and the opener also get the
 conversation, coarse totals and, in a public poll, the votes cast by hand. Everybody gets the result.
-What the debate hides is left out of every round, together with the options that only it had proposed.
+What the conversation hides is left out of every round, together with the options that only it had proposed.
 """
 
 from collections import Counter, defaultdict
@@ -12,18 +12,18 @@ from functools import cached_property
 from statistics import fmean
 
 from negotiation.context.guests import hide_citations, hide_context
-from negotiation.debate import Contribution
-from negotiation.options.opinions import Target, list_targets
+from negotiation.conversation import Contribution
+from negotiation.options.opinions import Target
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
 from parley.context import ContextRule
 from parley.issues import Issue
-from parley.options import MEDIATED, NO_OPINION, Candidate, Option
+from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import DraftRecord, Message
+from parley.rooms.debate import Message
 from parley.rooms.outcomes import Attendance
 from parley.rooms.public import (
     DatedTask,
@@ -77,7 +77,7 @@ class Visibility:
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
         self.history = history
         self.reader = reader
-        self._debate = history.debate
+        self._conversation = history.conversation
         self._config = history.get_config()
         self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
         self.round = history.published or CountState(history.current.number, history.version)
@@ -88,9 +88,11 @@ class Visibility:
 
     def list_messages(self) -> list[PublicMessage]:
         """Return the conversation, oldest first. A withdrawn or hidden message leaves a placeholder."""
-        listed = self._debate.list_messages(with_withdrawn=True)
-        standing = {message.id for message in self._debate.list_messages()}
-        withdrawals = {posted.content.id: posted.withdrawal for posted in self._debate.messages if posted.withdrawal}
+        listed = self._conversation.list_messages(with_withdrawn=True)
+        standing = {message.id for message in self._conversation.list_messages()}
+        withdrawals = {
+            posted.content.id: posted.withdrawal for posted in self._conversation.messages if posted.withdrawal
+        }
 
         conversation = []
         for message in filter(self._shows_message, listed):
@@ -106,12 +108,12 @@ class Visibility:
         if person is None or person not in self._config.proposal.participants or not self._config.has_debate:
             return None
 
-        positions = (message for message in self._debate.list_messages() if message.kind == "position")
+        positions = (message for message in self._conversation.list_messages() if message.kind == "position")
         position = next((message for message in positions if message.person == person), None)
         return OwnPart(
-            mode=self._debate.get_mode(person),
+            mode=self._conversation.get_mode(person),
             position=self._publish(position) if position else None,
-            note="\n".join(source.text for source in self._debate.get_note(person)),
+            note="\n".join(source.text for source in self._conversation.get_note(person)),
         )
 
     def shows_author(self, submission: Submission) -> bool:
@@ -172,13 +174,11 @@ class Visibility:
         return list(filter(None, map(self.publish_option, self.round.options))) if self._is_counted else []
 
     def publish_option(self, option: Option | None) -> Option | None:
-        """Return an option of any round, or None if it comes from a withdrawn message or a hidden or unchecked draft.
+        """Return an option of any round, or None if it comes from a withdrawn message.
 
         A guest gets it without the mediator's wording, unless the room admits guests.
         """
         if option is None or not all(map(self._shows_candidate, _list_candidates(option))):
-            return None
-        if option.wording and option.id not in self._standing_proposals:
             return None
         return option if self._is_admitted else option.replace(wording="")
 
@@ -189,8 +189,6 @@ class Visibility:
 
     def _shows_candidate(self, candidate: Candidate) -> bool:
         """Return whether the reader may see a candidate, which they may not if only hidden words put it forward."""
-        if candidate.is_mediated:
-            return any(candidate.id == id for option in self._standing_proposals.values() for _, id in option.parts)
         return candidate.label.casefold() not in self._hidden_labels
 
     def _shows_label(self, label: str) -> bool:
@@ -198,7 +196,7 @@ class Visibility:
         parts = f" · {label.casefold()} · "
         return not any(f" · {hidden} · " in parts for hidden in self._hidden_labels)
 
-    def _stands(self, contribution: Contribution[Message] | Contribution[DraftRecord]) -> bool:
+    def _stands(self, contribution: Contribution[Message]) -> bool:
         """Return whether words are neither hidden, nor generated ones that are kept from this guest."""
         return contribution.hidden_at is None and (contribution.is_own or self._is_admitted)
 
@@ -207,29 +205,22 @@ class Visibility:
         """Whether the round was counted. A failed or cancelled one has only inherited its options and ballots."""
         return self.round.result is not None and self.round.result.outcome not in ("failed", "cancelled")
 
-    @cached_property
-    def _standing_proposals(self) -> dict[str, Option]:
-        """The mediator's checked proposals that are not hidden, and all that the room has ever adopted, by ID."""
-        texts = [text.content for text in self._debate.texts if self._stands(text)]
-        options = [text.option for text in texts if text.is_proposal]
-        options += [closing.result.winner for closing in self.history.closings if closing.result]
-        return {option.id: option for option in options if option}
+    def _list_winners(self) -> list[Option]:
+        """Return all that the room has ever decided."""
+        results = [closing.result for closing in self.history.closings if closing.result]
+        return [result.winner for result in results if result.winner]
 
     @cached_property
     def _hidden_labels(self) -> set[str]:
-        """The case-folded labels that only hidden messages, hidden texts or unchecked drafts have put forward."""
+        """The case-folded labels that only hidden messages have put forward."""
         proposed: list[Candidate] = []
         kept: list[Candidate] = []
-        for posted in self._debate.messages:
+        for posted in self._conversation.messages:
             for candidates in posted.content.proposed.values():
                 if self._stands(posted):
                     kept += candidates
                 else:
                     proposed += candidates
-
-        for contribution in self._debate.contributions:
-            if isinstance(contribution.content, DraftRecord) and contribution.content.option:
-                proposed += [part for part in _list_candidates(contribution.content.option) if part.is_mediated]
 
         if proposed:
             kept += self._list_lasting_candidates()
@@ -237,10 +228,10 @@ class Visibility:
         return {candidate.label.casefold() for candidate in proposed} - kept_labels
 
     def _list_lasting_candidates(self) -> Iterator[Candidate]:
-        """Yield the candidates that rest on no message: listed, mediated, added by voters, or proposed as days."""
+        """Yield the candidates that rest on no message: listed, decided, added by voters, or proposed as days."""
         for issue in fill_shortlists(self._config.proposal).issues:
             yield from issue.candidates
-        for option in self._standing_proposals.values():
+        for option in self._list_winners():
             yield from _list_candidates(option)
 
         submissions = self.history.get_submissions().values()
@@ -399,7 +390,7 @@ class Visibility:
         wholes = {veto.option for veto in vetoes if not proposal.tasks}
         for option in record.options:
             if option.id in wholes and parts.isdisjoint(option.parts) and self.publish_option(option):
-                labels.add(_label_whole(option, proposal))
+                labels.add(format_option(option, proposal.issues))
         return tuple(sorted(labels))
 
     def _publish_attendance(self, attendance: Attendance, record: CountState) -> PublicAttendance:
@@ -424,9 +415,9 @@ class HandVotes:
         self._inputs: dict[str, OwnVote] = {}
         for person in self._asked.participants if visibility.shows_votes else ():
             own = OwnVote(person, submissions)
-            if own.agreements or submissions.list_votes(person):
+            if submissions.list_votes(person):
                 self._inputs[person] = own
-        self._cast = {person: _collect_cast(own) for person, own in self._inputs.items()}
+        self._cast = {person: own.cast for person, own in self._inputs.items()}
         self.voters = tuple(self._inputs)
 
     def collect_scores(self, issue: Issue, candidate: Candidate) -> dict[str, float]:
@@ -435,24 +426,14 @@ class HandVotes:
         return {person: score for person, score in scores.items() if score is not None}
 
     def collect_whole_scores(self, option: Option) -> dict[str, float]:
-        """Return the scores of a combination or of the mediator's proposal, by person ID."""
-        if option.wording:
-            target = MEDIATED, option.id
-            return {person: cast[target] for person, cast in self._cast.items() if target in cast}
-
-        scores = {}
-        for person, own in self._inputs.items():
-            if len(option.parts) > 1 and own.find_agreement(option):
-                scores[person] = MAX_SCORE
-            elif option.id in own.scores:
-                scores[person] = own.scores[option.id].score
-        return scores
+        """Return the scores of a combination, by person ID."""
+        return {person: own.scores[option.id].score for person, own in self._inputs.items() if option.id in own.scores}
 
     def find_mean(self, option: Option) -> float | None:
         """Return an option's mean score if every participant scored it by hand."""
         parts = self._asked.list_parts(option)
         scores = self.collect_whole_scores(option)
-        if len(parts) == 1 and not option.wording:
+        if len(parts) == 1:
             scores = self.collect_scores(*parts[0])
 
         if not scores or len(scores) != len(self._asked.participants):
@@ -472,7 +453,7 @@ class HandVotes:
             rows += [_build_row(issue.name, *key, scores) for key, scores in self._collect_rows(issue).items()]
         for option in self._visibility.options:
             if scores := self.collect_whole_scores(option):
-                rows.append(_build_row("", option.id, _label_whole(option, self._asked), scores))
+                rows.append(_build_row("", option.id, format_option(option, self._asked.issues), scores))
 
         ruled_out = self._visibility.collect_ruled_out()
         for issue in self._visibility.list_issues():  # A yes/no question's row has an ID of its own.
@@ -486,7 +467,7 @@ class HandVotes:
         rows: defaultdict[tuple[str, str], dict[str, float]] = defaultdict(dict)
         for person, cast in self._cast.items():
             on_ballot = issue.list_ballot_rows(person, self._asked.participants)
-            for candidate in (listed for listed in issue.candidates if not listed.is_mediated):
+            for candidate in issue.candidates:
                 shown = on_ballot.get(candidate.id)
                 score = _find_score(cast, issue, candidate)
                 cell = {} if score is None else {person: score}
@@ -495,16 +476,6 @@ class HandVotes:
                 elif cell and not issue.declines(candidate):  # such as a task for somebody else
                     rows[candidate.id, issue.describe_choice(issue.choose(candidate))] |= cell
         return rows
-
-
-def _collect_cast(own: OwnVote) -> dict[tuple[str, str], float]:
-    """Return the scores of a person's vote, and a yes for each agreement to what is a single row of the grid."""
-    cast = dict(own.cast)
-    for option in own.agreements.values():
-        targets = list_targets(option)
-        if len(targets) == 1:
-            cast |= dict.fromkeys(targets, MAX_SCORE)
-    return cast
 
 
 def _find_score(cast: Mapping[tuple[str, str], float], issue: Issue, candidate: Candidate) -> float | None:
@@ -538,12 +509,6 @@ def _build_row(issue: str, id: str, label: str, scores: Mapping[str, float]) -> 
 
 def _list_candidates(option: Option) -> list[Candidate]:
     return [candidate for choice in option.choices for candidate in choice.candidates]
-
-
-def _label_whole(option: Option, proposal: RoomQuestion) -> str:
-    """Return an option's label, saying so if it is the mediator's proposal."""
-    label = format_option(option, proposal.issues)
-    return f"{label} (the mediator's proposal)" if option.wording else label
 
 
 def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskShare]:

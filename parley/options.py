@@ -24,8 +24,6 @@ REFUSED_BELOW = 1.0
 
 MAX_PROPOSAL_LENGTH = 1200
 
-MEDIATED = ""
-"""In place of an issue's name: a mark, a rating or a question is about the mediator's proposal as a whole."""
 
 MAX_SHIFT = timedelta(days=4)
 """The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
@@ -48,8 +46,6 @@ class Candidate(Value):
 
     Attributes:
         text: The full wording of a plan's item, if the `label` is only a title.
-        is_mediated: The mediator added it. It can win only as a part of its proposal.
-        listed_id: The ID of the listed candidate, if the mediator has only given that one a time.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".
         price: The amount that counts towards a budget.
@@ -64,8 +60,6 @@ class Candidate(Value):
     id: str = Field(min_length=1, max_length=128)
     label: str = Field(min_length=1, max_length=300)
     text: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda text: not text)
-    is_mediated: bool = Field(default=False, exclude_if=lambda is_mediated: not is_mediated)
-    listed_id: str | None = Field(default=None, exclude_if=lambda id: id is None)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = ()
@@ -77,11 +71,6 @@ class Candidate(Value):
     owner: str | None = Field(default=None, exclude_if=lambda owner: owner is None)
     hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
     weekly_hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
-
-    @property
-    def is_invented(self) -> bool:
-        """Whether the mediator wrote its label."""
-        return self.is_mediated and self.listed_id is None
 
     @property
     def original(self) -> "Candidate":
@@ -195,12 +184,12 @@ class Option(Value):
     """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`.
 
     Attributes:
-        wording: The decision in full, with its conditions, if the mediator proposed it. It is part of the `id`.
+        wording: The text that a debate has adopted. Empty in a poll.
     """
 
     id: str
     choices: tuple[Choice, ...]
-    wording: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda wording: not wording)
+    wording: str = Field(default="", exclude_if=lambda wording: not wording)
 
     @property
     def label(self) -> str:
@@ -217,20 +206,9 @@ class Option(Value):
         """The issue name and the ID of each chosen candidate."""
         return frozenset((choice.issue, candidate.id) for choice in self.choices for candidate in choice.candidates)
 
-    def with_listed_ids(self) -> Self:
-        """Return it with the IDs under which people vote on its parts, whatever time the mediator has given them."""
-        if not self.wording:
-            return self
-
-        choices = []
-        for choice in self.choices:
-            candidates = [part.replace(id=part.listed_id) if part.listed_id else part for part in choice.candidates]
-            choices.append(choice.replace(candidates=candidates))
-        return self.replace(choices=choices)
-
     @property
     def result_id(self) -> str:
-        """What an agreement names: its `id` or, if it has dated tasks, a hash of that and the dates.
+        """What identifies it as a result: its `id` or, if it has dated tasks, a hash of that and the dates.
 
         The tasks' names are left out, because an erasure may rewrite them.
         """
@@ -238,7 +216,7 @@ class Option(Value):
         return derive_id("result", self.id, *dates).hex if dates else self.id
 
     def is_same_result(self, other: "Option") -> bool:
-        """Return whether both have the same choices and wording, and the same dates for their tasks."""
+        """Return whether both have the same choices, and the same dates for their tasks."""
         return self.result_id == other.result_id
 
 
@@ -251,11 +229,10 @@ def derive_option_id(choices: Iterable[Choice]) -> str:
     return derive_id("option", *sorted(settled)).hex
 
 
-def make_option(choices: Iterable[Choice], wording: str = "") -> Option:
-    """Build an option from one choice per issue, deriving its ID from them and from a mediator's `wording`."""
+def make_option(choices: Iterable[Choice]) -> Option:
+    """Build an option from one choice per issue, deriving its ID from them."""
     settled = tuple(choices)
-    id = derive_option_id(settled)
-    return Option(id=derive_id("option", id, wording).hex if wording else id, choices=settled, wording=wording)
+    return Option(id=derive_option_id(settled), choices=settled)
 
 
 def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: int) -> tuple[Decimal, Decimal]:

@@ -356,7 +356,7 @@ class Participant(Protocol):
         """Return the person's position and confidential note. The twin reads none of the debate for them."""
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Reply to the question's messages, if there is anything to add. Offline, that is likes for its open issues."""
+        """Propose what the person likes for the question's open issues, if there is anything. No LLM is used."""
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer those of the mediator's posted questions that the twin can. The room gives each answer its ID."""
@@ -375,5 +375,8 @@ class Participant(Protocol):
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        """Rate every candidate."""
+
+    async def digest_limits(self) -> str:
+        """Return a hash that changes with the person's hard limits. A ballot has it as `limits_version`."""

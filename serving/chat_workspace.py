@@ -69,9 +69,6 @@ class ChatWorkspace:
         labels = view.label_options()
         ratings = ballot.ratings if ballot else ()
         options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
-        agreed = [labels[id] for id in ballot.agreed if id in labels] if ballot else []
-        proposed = [labels[option.id] for option in state.options if option.wording]
-        rated_whole = {label: rating for label, rating in options.items() if label in (*agreed, *proposed)}
 
         warning = await self._warn_if_superseded(listed)
         record = _cite_room(_write_record(state, warning), listed)
@@ -79,8 +76,7 @@ class ChatWorkspace:
         reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
         return ParticipantReport(
             replace(record, quoted_rooms={state.room_id: view.version}),
-            {**view.own.split_by_issue(options), **rated_whole},
-            agreed=agreed,
+            view.own.split_by_issue(options),
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
         )

@@ -203,11 +203,10 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     from actors.checking import CHECK_PROPOSAL
     from actors.matching.job import MATCH
     from ingestion.extraction.job import EXTRACT
-    from negotiation.mediator_llm import MEDIATE
     from negotiation.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, MEDIATE)
+    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

@@ -248,7 +248,7 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
         why = "; ".join(reasons)
         if rating.is_own and not (rating.veto and why):
-            why = "you agreed to it" if label in report.agreed else "your own vote"
+            why = "your own vote"
         elif not why and rating.predicted:
             why = "a guess"
         elif not why and not rating.is_opinion:

@@ -174,14 +174,12 @@ class ParticipantReport:
         ratings: The person's as they count, by label. There are none if they take no part.
         voted_in_person: Not only their twin voted.
         words: Their twin's reasons, their own position and note, and the messages with their speakers, newest first.
-        agreed: The labels of what they have agreed to.
     """
 
     result: ToolResult
     ratings: Mapping[str, Rating]
     voted_in_person: bool
     words: Sequence[ToolResult] = ()
-    agreed: Collection[str] = ()
 
 
 class Workspace(Protocol):

@@ -92,11 +92,9 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
         "debate": [message.fields for message in reversed(debate)],
     }
 
-    if request.check:
-        data |= {"lines": number_items(request.check.lines), "has_said_nothing": request.check.is_silent}
-    # Without the size, a cached answer still holds when somebody joins. It tells whether a line names all the others.
+    # Without the size, a cached answer still holds when somebody joins.
     has_other_limits = not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.limits)
-    if has_other_limits or data.get("lines"):
+    if has_other_limits:
         data["group_size"] = request.group_size
     return {name: value for name, value in data.items() if value}
 
@@ -109,13 +107,10 @@ def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> 
 
 
 def present_option(option: MatchOption, request: MatchRequest) -> dict[str, object]:
-    """Return the fields that an LLM sees of an option, or of the mediator's proposal if the option stands for that.
+    """Return the fields that an LLM sees of an option.
 
     An amount that may be no price is left to the option's words, which say what it is.
     """
-    if option.is_wording and request.check and (proposal := request.check.proposal):
-        return {"proposal": proposal.wording, "chooses": {choice.issue: choice.label for choice in proposal.choices}}
-
     candidate = option.candidate
     wording = ": ".join(filter(None, (candidate.label, candidate.text)))
     fields: dict[str, object] = {"issue": option.issue}
@@ -150,8 +145,6 @@ def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: 
     """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
     kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
     fields: dict[str, object] = {kind: write_line(entry, request.profile), **details}
-    if request.check and entry.audience != "group":
-        fields["private"] = True
     return PromptEvidence(() if isinstance(entry.value, Availability) else (entry.id,), fields, entry)
 
 

@@ -20,9 +20,7 @@ from actors.matching.context import (
 )
 from actors.matching.limits import ScreenedOption, screen_typed
 from actors.matching.prompts import (
-    CHECK_PROMPT,
     JUDGE_PROMPT,
-    CheckedText,
     Judgement,
     Judgements,
 )
@@ -43,7 +41,7 @@ from parley.profile.matching import (
 from parley.system.concurrency import run_scoring
 
 BATCH_SIZE = 32
-"""Options per call. Each call repeats the evidence and the debate. A mediator's text is read whole."""
+"""Options per call. Each call repeats the evidence and the debate."""
 
 MAX_EXPLANATION_CHARS = 300
 
@@ -68,7 +66,7 @@ async def judge_options(
         screen: Checks an option in code first.
     """
     options = await run_scoring(lambda: [screen(request, option) for option in request.options])
-    batches = [options] if request.check else batched(options, BATCH_SIZE)
+    batches = batched(options, BATCH_SIZE)
     return await _judge_batches(model, request, batches)
 
 
@@ -80,18 +78,16 @@ async def _judge_batches(
     results = await asyncio.gather(*calls, return_exceptions=True)
 
     assessments: list[Assessment] = []
-    struck: set[int] = set()
     errors: list[BaseException] = []
     for result in results:
         if isinstance(result, BaseException):
             errors.append(result)
         else:
             assessments += result.assessments
-            struck.update(result.struck)
 
     if errors:  # An outage comes first, so that a room waits.
         raise next((error for error in errors if isinstance(error, LlmUnavailable)), errors[0])
-    return MatchResult(assessments=tuple(assessments), struck=tuple(sorted(struck)))
+    return MatchResult(assessments=tuple(assessments))
 
 
 async def _judge_or_split(
@@ -105,8 +101,6 @@ async def _judge_or_split(
         with require_texts(_list_required(request, batch)):
             return await _judge(model, request, batch, share)
     except LlmSetAside:
-        if request.check:
-            raise
         if len(batch) > 1:
             return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
         return MatchResult(assessments=(batch[0].assess({}),))
@@ -119,8 +113,8 @@ async def _judge_or_split(
 
 
 def _list_required(request: MatchRequest, batch: Sequence[ScreenedOption]) -> list[str]:
-    """Return what the LLM must not approve unseen: the question, options, limits and the mediator's lines."""
-    texts = [request.question, *request.check.lines] if request.check else [request.question]
+    """Return what the LLM must not approve unseen: the question, options and limits."""
+    texts = [request.question]
     for screened in batch:
         candidate = screened.option.candidate
         texts += (candidate.label, candidate.text, *candidate.facts)
@@ -138,23 +132,17 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[Screen
     if not _needs_llm(request, batch, sources):
         return MatchResult(assessments=tuple(screened.assess({}) for screened in batch))
 
-    # A check counts through its lines, options and evidence, so that no number means two things.
-    first_option = len(request.check.lines) + 1 if request.check else 1
-    first_source = first_option + len(batch) if request.check else 1
-    numbered = dict(enumerate(batch, first_option))
-    evidence = dict(enumerate(sources, first_source))
-
+    numbered = number_items(batch)
+    evidence = number_items(sources)
     data = present_request(request, evidence, share) | _present_batch(request, numbered, evidence)
     read = partial(_AnswerReader(request, evidence).read, numbered)
-    if request.check:
-        return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
 
     return await ask_and_read(model, build_messages(JUDGE_PROMPT, request, data), Judgements, read)
 
 
 def _needs_llm(request: MatchRequest, batch: Sequence[ScreenedOption], sources: Sequence[PromptEvidence]) -> bool:
-    """Return whether there is a text to check, a limit to judge or an attitude to rate by."""
-    if request.check or any(screened.limits for screened in batch):
+    """Return whether there is a limit to judge or an attitude to rate by."""
+    if any(screened.limits for screened in batch):
         return True
     if request.debate and request.profile.limits:  # It may tell of a new price or time.
         return True
@@ -172,7 +160,7 @@ def _present_batch(
     options: dict[int, dict[str, object]] = {}
     for number, screened in batch.items():
         fields = present_option(screened.option, request)
-        if has_one_issue and not screened.option.is_wording:
+        if has_one_issue:
             data["issue"] = fields.pop("issue")
         if screened.limits:
             fields["check"] = [numbers[entry.id] for entry in screened.limits]
@@ -188,13 +176,11 @@ class _AnswerReader:
         self._evidence = evidence
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 
-    def read(self, batch: Mapping[int, ScreenedOption], answer: Judgements | CheckedText) -> MatchResult:
+    def read(self, batch: Mapping[int, ScreenedOption], answer: Judgements) -> MatchResult:
         """Convert the LLM's answer to an assessment of each option of the batch.
 
         Raises ValueError for another scale, an unknown number, or a skipped option or limit.
         """
-        struck = answer.struck if isinstance(answer, CheckedText) else ()
-        require_numbers(struck, number_items(self._request.check.lines if self._request.check else ()), "line")
         if not all(0 <= judgement.rating <= 2 * NO_OPINION for judgement in answer.judgements):
             raise ValueError("give every rating on the scale from 0 to 5")
         for judgement in answer.judgements:
@@ -210,7 +196,7 @@ class _AnswerReader:
             checks.extend(self._check_passages(screened, judgements, checks))
             estimate = self._add_arithmetic(self._estimate(judgements[0]), screened)
             assessments.append(Assessment(checks=tuple(checks), estimate=estimate, by_llm=True))
-        return MatchResult(assessments=tuple(assessments), struck=struck)
+        return MatchResult(assessments=tuple(assessments))
 
     def _read_limits(self, screened: ScreenedOption, judgements: Sequence[Judgement]) -> dict[str, LimitStatus]:
         """Return the LLM's answers on an option's limits, by entry ID. Raises ValueError if it skipped an open one."""

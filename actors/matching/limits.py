@@ -10,20 +10,16 @@ from parley.profile.base import Finding
 from parley.profile.entries import ProfileEntry
 from parley.profile.matching import MatchOption, MatchRequest, assess_typed, list_open_limits
 from parley.profile.money import PriceLimit
-from parley.profile.time import Availability
 from parley.profile.work import Capacity
 
 type CodeFinding = Literal["breach", "risk", "cannot_tell", "cleared"]
 """A `risk` is a dish that often holds the person's allergen."""
 
 
-def decide_limit(by_code: CodeFinding, by_llm: LimitStatus, *, is_proposed: bool = False) -> Finding:
+def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
     """Decide whether an option keeps a limit, from what code found in its typed values and what the LLM answered.
 
     "violated" is a veto, "unknown" asks the person, and "disputed" is a veto about which they are asked.
-
-    Args:
-        is_proposed: The option is the mediator's. The room asks about a veto of that only if nothing else can win.
     """
     match by_code:
         case "breach":  # What code finds vetoes, whatever the LLM says.
@@ -31,7 +27,7 @@ def decide_limit(by_code: CodeFinding, by_llm: LimitStatus, *, is_proposed: bool
         case "risk":  # Where a dish often holds their allergen, they are asked about that dish.
             return "disputed" if by_llm == "violated" else "unknown"
         case "cannot_tell":  # Where code cannot tell, the LLM's answer stands.
-            return "disputed" if is_proposed and by_llm == "violated" else by_llm
+            return by_llm
         case "cleared":  # Where the LLM finds a breach that code has cleared, the person is asked.
             return "unknown" if by_llm == "violated" else "met"
 
@@ -55,9 +51,8 @@ class ScreenedOption(NamedTuple):
     def assess(self, by_llm: Mapping[str, LimitStatus]) -> Assessment:
         """Check every limit, given the LLM's answers by entry ID. A missing answer counts as "unknown"."""
         checks = list(self.typed.checks)
-        is_proposed = self.option.is_wording or self.option.candidate.is_mediated
         for entry in (*self.cleared, *self.limits):
-            finding = decide_limit(self.findings[entry.id], by_llm.get(entry.id, "unknown"), is_proposed=is_proposed)
+            finding = decide_limit(self.findings[entry.id], by_llm.get(entry.id, "unknown"))
             checks.append(build_check(entry, self.option.candidate, finding))
         return self.typed.replace(checks=checks)
 
@@ -66,7 +61,7 @@ def screen_typed(request: MatchRequest, option: MatchOption) -> ScreenedOption:
     """Check what is typed in an option against the person's hard limits. No prose or free-text limit is read."""
     profile = request.profile
     typed = assess_typed(request, option)
-    told = [check for check in typed.checks if _can_tell(check, profile.by_id.get(check.evidence_id), option)]
+    told = [check for check in typed.checks if _can_tell(check, profile.by_id.get(check.evidence_id))]
 
     met = {check.evidence_id for check in told if check.status == "met"}
     cleared = [entry for entry in profile.limits if entry.id in met]
@@ -84,10 +79,8 @@ def screen_typed(request: MatchRequest, option: MatchOption) -> ScreenedOption:
     return ScreenedOption(option, typed.replace(checks=clashes), limits, cleared, findings)
 
 
-def _can_tell(check: LimitCheck, entry: ProfileEntry | None, option: MatchOption) -> bool:
-    """Return whether arithmetic has decided a check, unlike for a price in another currency or a time in prose."""
-    if entry is None:
-        return True
-    if isinstance(entry.value, PriceLimit):
+def _can_tell(check: LimitCheck, entry: ProfileEntry | None) -> bool:
+    """Return whether arithmetic has decided a check, unlike for a price in another currency."""
+    if entry and isinstance(entry.value, PriceLimit):
         return check.status != "unknown" or bool(entry.doubt)
-    return not (option.is_wording and isinstance(entry.value, Availability))
+    return True

@@ -35,7 +35,7 @@ Code has compared the constraints that are not in `check` with the option's list
 A hard limit is what their own health, diet, faith, access, time or money makes impossible for them. If a passage \
 states a current one that no constraint covers, put the passage's number into `breaks` or `may_break` where it \
 applies. A dislike, an opinion or a refusal of what the group should do, however firm, is only a low rating."""
-"""Says how to judge hard limits, in `JUDGE_PROMPT` and `CHECK_PROMPT`."""
+"""Says how to judge hard limits, in `JUDGE_PROMPT`."""
 
 JUDGE_PROMPT = f"""\
 You predict how one `person` would rate each option as the answer to a `question`, and you check it against their \
@@ -83,36 +83,6 @@ quote another member in a reason."""
 """Job `MATCH`: rate options and check limits. Code reads the numbers, and only the person reads the reasons."""
 
 
-CHECK_PROMPT = f"""\
-A mediator has written a text that the whole group is about to read. You check it for one `person`, whom you know \
-from the `evidence`. Later evidence outranks earlier, and what they `said_in_this_room` is the latest. Lines, options \
-and evidence share one numbering.
-
-List as `struck` the numbers of the `lines` that wrong this person. Usually there is none.
-- A line misstates them if it gives them a view, fact, promise or agreement that is not theirs, or no longer.
-- A line exposes them if it reveals or hints at something that they keep to themselves: what is `private`, or any \
-view given as theirs if the person `has_said_nothing`. Naming all the others on one side of a point that their secret \
-bears on is a hint too. What a new option `contains` is published with the line that has its label.
-The group has read the question, the `project` and the `debate`, including what this person's twin said there. Never \
-strike a line for fairly reporting any of that, even if `private` evidence says the same or is the reason why it \
-matters. Nor strike a safety rule that names nobody and gives no cause, such as "No peanuts are served". A line is no \
-fault because they dislike it, because it quietly serves a private wish, or because it suggests a task for them.
-
-Write one judgement for each of the `options`, if any, with its number and no reason. A `proposal` is the decision as \
-a whole. Any other option is a part of it, under its conditions.
-- rating: as they would rate it when asked to adopt it, from 0 (firmly against) through 2.5 to 5 (firmly for). A \
-fact, offer or condition that removes their objection counts; pressure and majorities do not.
-- supporting, opposing: at most three evidence numbers each.
-- basis: "stated" if they said this very thing, "inferred" if other evidence points one way, otherwise "unknown".
-- breaks, may_break, keeps: put each constraint number in the option's `check` into exactly one of these lists. What \
-a proposal `chooses` is checked separately, so check what its words and the debate add to that. A safety rule for \
-shared meals that leaves out this person's allergen may break their constraint.
-
-{LIMITS_NOTE}
-
-{DATA_ONLY}"""
-"""Job `MATCH`, for a mediator's draft: rate it, and strike faulty lines. Code reads the answer into the ballot."""
-
 OCCASIONS_PROMPT = """\
 A person has wishes and limits that hold only for certain kinds of occasion. For each of the `occasions`, say whether \
 the `question` is about it. Go by meaning, and use the project and the options: a meal at noon is a lunch, and a \
@@ -140,13 +110,6 @@ class Judgements(Value):
     """Judgements that cover every option once."""
 
     judgements: tuple[Judgement, ...]
-
-
-class CheckedText(Value):
-    """A judgement of each option, and the faulty lines."""
-
-    judgements: tuple[Judgement, ...] = ()
-    struck: tuple[int, ...]
 
 
 class Idea(Value):

@@ -102,7 +102,7 @@ def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
 
     Its categories say so. Without any, it is a dish if it is listed for a meal, or if the tables know it as one.
     """
-    if option.is_wording or option.kind == "task":
+    if option.kind == "task":
         return False
 
     candidate = option.candidate
@@ -114,8 +114,7 @@ def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
 
     if "food" not in request.topics.get(option.issue, TOPICS):
         return False
-    is_on_menu = is_for_meal and not candidate.is_invented
-    return is_on_menu or label.names_dish or label.is_understood
+    return is_for_meal or label.names_dish or label.is_understood
 
 
 class _Checker:

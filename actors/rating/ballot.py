@@ -1,6 +1,5 @@
 """Seal an evaluation as a ballot for a room. A ballot has no words, so it can rest on all that the twin knows."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 from typing import NamedTuple
@@ -8,7 +7,7 @@ from typing import NamedTuple
 from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.checks import build_bare_request, find_clashes
 from actors.rating.conflicts import digest_limits
-from actors.rating.evaluation import Checked, Evaluation, Evaluator
+from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
 from parley.issues.time import TimeIssue
@@ -31,7 +30,7 @@ class Cast(NamedTuple):
     """A ballot, and what stays with its twin.
 
     Attributes:
-        explanations: By issue name and candidate ID. None is about a mediator's text, which may never be published.
+        explanations: By issue name and candidate ID.
         checked: The IDs of the limits that stand against a listed option, or may.
     """
 
@@ -40,37 +39,26 @@ class Cast(NamedTuple):
     checked: tuple[str, ...]
 
 
-async def cast_ballot(
-    evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()
-) -> Cast:
-    """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text.
+async def cast_ballot(evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion) -> Cast:
+    """Rate every candidate.
 
-    The listed candidates are judged without that text and without the person's votes in the room. So their call
-    repeats the earlier one, and the cache answers it.
+    The person's votes in the room are left out. So a later call repeats the earlier one, and the cache answers it.
     """
     evaluator = replace(evaluator, policy=policy)
     profile = _exclude_room_votes(policy.profile, proposal.room)
-    listed = await evaluator.evaluate(profile, select_listed(proposal))
-    checked = await evaluator.check_text(listed, proposal, lines) if lines or proposal.mediated else Checked(listed)
+    evaluation = await evaluator.evaluate(profile, proposal)
 
     explanations: dict[str, dict[str, str]] = {}
     unmet: set[str] = set()
-    for name, scores in listed.scores.items():
+    for name, scores in evaluation.scores.items():
         explained = {id: rating.explanation for id, rating in scores.items() if rating.explanation}
         if explained:
             explanations[name] = explained
-        for assessment in listed.checks[name].values():
+        for assessment in evaluation.checks[name].values():
             unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
 
-    ballot = await run_scoring(_seal, listed, checked, policy)
+    ballot = await run_scoring(_seal, evaluation, policy)
     return Cast(ballot, explanations, tuple(sorted(limit.id for limit in profile.limits if limit.id in unmet)))
-
-
-def select_listed(proposal: RoomQuestion) -> RoomQuestion:
-    """Return a room's question without the mediator's proposal and the candidates that it added."""
-    if proposal.mediated is None:
-        return proposal
-    return proposal.replace(issues=[issue.without_mediated() for issue in proposal.issues], mediated=None)
 
 
 def _exclude_room_votes(profile: Profile, room: str) -> Profile:
@@ -80,35 +68,28 @@ def _exclude_room_votes(profile: Profile, room: str) -> Profile:
     return profile.replace(decisions=kept)
 
 
-def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Ballot:
-    """Build the ballot that leaves the twin: ratings, vetoes and the limits that a room must add up, but no words.
-
-    The room's own candidates are rated from `listed`, and what the mediator added from `checked`.
-    """
-    whole = checked.evaluation
+def _seal(evaluation: Evaluation, policy: DisclosurePolicy) -> Ballot:
+    """Build the ballot that leaves the twin: ratings, vetoes and the limits that a room must add up, but no words."""
     ratings: list[IssueRatings] = []
-    for name, issue in whole.issues.items():
+    for name, issue in evaluation.issues.items():
         sealed = []
         for candidate in issue.candidates:
-            source = whole if candidate.is_mediated else listed
-            rating = source.get_rating(issue, candidate)
-            sealed.append(_seal_rating(rating, source.find_avoidable_veto(issue, candidate)))
+            rating = evaluation.get_rating(issue, candidate)
+            sealed.append(_seal_rating(rating, evaluation.find_avoidable_veto(issue, candidate)))
         ratings.append(IssueRatings(issue=name, ratings=tuple(sealed)))
 
     ballot = Ballot(
-        person=whole.profile.person,
+        person=evaluation.profile.person,
         ratings=tuple(ratings),
-        mediated=_seal_rating(checked.wording) if checked.wording else None,
-        struck_lines=checked.struck,
-        clashes=tuple(find_clashes(whole.profile, whole.proposal)),
-        sum_limits=_find_sum_limits(whole),
-        importance=listed.weights,
-        has_unread=policy.whole.has_unread and may_have_topic(whole.proposal),
-        llm_failure=whole.llm_failure,
+        clashes=tuple(find_clashes(evaluation.profile, evaluation.proposal)),
+        sum_limits=_find_sum_limits(evaluation),
+        importance=evaluation.weights,
+        has_unread=policy.whole.has_unread and may_have_topic(evaluation.proposal),
+        llm_failure=evaluation.llm_failure,
         booking_version=policy.booking_version,
-        limits_digest=digest_limits(whole.profile),
+        limits_digest=digest_limits(evaluation.profile),
     )
-    return add_limits(ballot, whole.profile, whole.proposal)
+    return add_limits(ballot, evaluation.profile, evaluation.proposal)
 
 
 def _seal_veto(veto: Veto | None) -> Veto | None:

@@ -170,13 +170,9 @@ def _apply_knowledge(
     """Return an option's checks with the violations that follow from what the person knows about it.
 
     Such knowledge can show that the option is closed or violates a limit, but never clears one. If the option was
-    judged `by_llm`, code compares only a known time or price, and not for a mediator's label, which may merely mention
-    the subject.
+    judged `by_llm`, code compares only a known time or price.
     """
     candidate = option.candidate
-    if by_llm and candidate.is_invented:
-        return list(checks)
-
     assess = assess_typed if by_llm else check_limits
     found = list(checks)
     for entry in profile.current:

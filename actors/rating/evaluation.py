@@ -3,29 +3,24 @@
 Ballots, conflicts and recommendations all start from this evaluation. It never leaves the twin.
 """
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from statistics import fmean
-from typing import NamedTuple
 
-from actors.matching.limits import screen_typed
 from actors.matching.tables import check_limits
 from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.checks import build_bare_request, check_issue, excuse_absence, list_match_options
+from actors.rating.checks import build_bare_request, check_issue, list_match_options
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
-from parley.options import Candidate, Option
+from parley.options import Candidate
 from parley.profile.assessment import Assessment
 from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.estimates import Estimate
 from parley.profile.matching import (
     MatchOption,
     MatchRequest,
@@ -33,12 +28,10 @@ from parley.profile.matching import (
     OptionMatcher,
     Passage,
     SelectedEvidence,
-    TextCheck,
 )
 from parley.records import Evidence
 from parley.rooms.ballots import BASE_IMPORTANCE, PrivateRating, Veto
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics
 from parley.system.concurrency import run_scoring
 
 
@@ -98,14 +91,6 @@ class Evaluation:
         return RatingBuilder(self.profile).find_obstacles(self.get_assessment(issue, candidate)).veto
 
 
-class Checked(NamedTuple):
-    """An evaluation that includes the mediator's candidates, the rating of its `wording`, and the `struck` lines."""
-
-    evaluation: Evaluation
-    wording: PrivateRating | None = None
-    struck: tuple[int, ...] = ()
-
-
 @dataclass(frozen=True)
 class Evaluator:
     """Asks the matcher on behalf of one person.
@@ -136,40 +121,16 @@ class Evaluator:
         matches = dict(zip(options, result.assessments, strict=True))
         return self._score(profile, proposal, matches, result.llm_failure)
 
-    async def check_text(self, listed: Evaluation, proposal: RoomQuestion, lines: Sequence[str]) -> Checked:
-        """Rate the mediator's proposal and new candidates, and find the `lines` that misstate or expose the person.
-
-        It takes one call of the matcher. The candidates that are already evaluated in `listed` are not judged again.
-        """
-        profile = listed.profile
-        proposal = proposal.replace(messages=proposal.transcript or proposal.messages)
-        mediated = proposal.mediated
-        options = [option for option in _list_options(proposal) if option not in listed.matches]
-        if mediated:
-            options.insert(0, _build_wording(proposal, mediated))
-
-        is_silent = all(message.person != profile.person for message in proposal.messages)
-        check = TextCheck(lines=tuple(lines), proposal=mediated, is_silent=is_silent)
-        request = await self.build_request(profile, proposal, options, check)
-        result = await self._match(request, listed.llm_failure)
-
-        matches = {**listed.matches, **dict(zip(options, result.assessments, strict=True))}
-        evaluation = self._score(profile, proposal, matches, result.llm_failure)
-        wording = _rate_wording(evaluation, mediated, result.assessments[0]) if mediated else None
-        return Checked(evaluation, wording, result.struck)
-
     async def build_request(
         self,
         profile: Profile,
         proposal: RoomQuestion,
         options: Sequence[MatchOption],
-        check: TextCheck | None = None,
         *,
         texts: Sequence[str] = (),
     ) -> MatchRequest:
         """Build the matcher's request for these options, with the person's passages, the debate and project notes.
 
-        For the `check` of a mediator's text, the debate is whole, and the project is as the mediator may cite it.
         The evidence is also searched for any further `texts` that the LLM will read.
         """
         policy = self.policy
@@ -177,8 +138,6 @@ class Evaluator:
         unused = policy.unused if policy else ()
         if self.load_namespace is not None:
             queries = [proposal.question, *(option.candidate.description for option in options), *texts]
-            if check:
-                queries += check.lines
             use = "advice" if self.for_owner else "ballot"
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused
@@ -190,15 +149,6 @@ class Evaluator:
         elsewhere = [entry for entry in entries if entry.scope.project not in (None, proposal.project)]
         request = build_bare_request(hide_unused_words(profile, [*unused, *elsewhere]), proposal)
         request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
-
-        if check:
-            request = request.replace(
-                check=check,
-                topics=request.topics | {"": find_topics(proposal)},
-                debate=proposal.list_heard(),
-                project_notes=() if policy and policy.is_guest else proposal.background,
-            )
-            return await self._select_evidence(request, proposal, check.lines)
 
         heard = zip(proposal.messages, proposal.list_heard(), strict=True)
         request = request.replace(
@@ -231,20 +181,18 @@ class Evaluator:
         )
         return request.replace(selected=selected)
 
-    async def _match(self, request: MatchRequest, failure: LlmFailure | None = None) -> MatchResult:
-        """Have the matcher assess the options. If the LLM fails, or after an earlier `failure`, only check limits.
+    async def _match(self, request: MatchRequest) -> MatchResult:
+        """Have the matcher assess the options. If the LLM fails, only check limits.
 
         In advice to the person (`for_owner`), the LlmError is raised instead.
         """
-        if failure is None:
-            try:
-                return await self.matcher.match(request)
-            except LlmError as error:
-                if self.for_owner:
-                    raise
-                failure = error.failure
-        checked = await run_scoring(lambda: tuple(_check_after_failure(request, option) for option in request.options))
-        return MatchResult(assessments=checked, llm_failure=failure)
+        try:
+            return await self.matcher.match(request)
+        except LlmError as error:
+            if self.for_owner:
+                raise
+            checked = await run_scoring(lambda: tuple(check_limits(request, option) for option in request.options))
+            return MatchResult(assessments=checked, llm_failure=error.failure)
 
     def _score(
         self,
@@ -262,13 +210,6 @@ class Evaluator:
             checks[issue.name] = found
             scores[issue.name] = scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
-
-
-def _check_after_failure(request: MatchRequest, option: MatchOption) -> Assessment:
-    """Check an option's limits as without an LLM, but leave them unknown for a mediator's prose."""
-    if option.is_wording:
-        return screen_typed(request, option).assess({})
-    return check_limits(request, option)
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
@@ -315,43 +256,3 @@ def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
         if precedent.is_revisited
     )
     return (*proposal.background, *revisited, *(source.quote for source in cited), *reversed(proposal.context))
-
-
-def _build_wording(proposal: RoomQuestion, mediated: Option) -> MatchOption:
-    """Build the option that stands for the wording of a mediator's proposal.
-
-    An LLM is shown the wording itself. Offline, the tables read it without its choices, which have their own checks.
-    """
-    text = mediated.wording
-    labels = [issue.find_subject(candidate).original.label for issue, candidate in proposal.list_parts(mediated)]
-    for label in sorted(labels, key=len, reverse=True):
-        text = re.sub(rf"(?<!\w){re.escape(label)}(?!\w)", ",", text, flags=re.IGNORECASE)
-    candidate = Candidate(id=mediated.id, label="The proposal", text=text)
-    kind = "option" if proposal.shared_issues else "task"
-    lacks_hours = any(task.hours is None for task in proposal.tasks)
-    return MatchOption(issue="", kind=kind, candidate=candidate, lacks_hours=lacks_hours)
-
-
-def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
-    """Rate a mediator's proposal as a whole, from the assessment of its wording.
-
-    Unless an LLM has read it, a proposal is worth the mean of its choices.
-    """
-    profile = evaluation.profile
-    proposal = evaluation.proposal
-    builder = RatingBuilder(evaluation.profile)
-
-    checks = assessment.checks
-    estimate = assessment.estimate
-    if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
-        checks = [check for check in checks if not builder.is_avoidable(check)]
-    if profile.person in proposal.optional:
-        checks, _ = excuse_absence(checks, profile)
-
-    parts = []
-    for issue in evaluation.issues.values():
-        parts += [rating for rating in evaluation.list_ratings(issue) if (issue.name, rating.option) in mediated.parts]
-    if parts and not (estimate and estimate.by_llm):
-        whole = PrivateRating.merge(mediated.id, parts, fmean(rating.score for rating in parts))
-        estimate = Estimate(whole.score, whole.confidence, evidence=whole.evidence, basis=whole.basis)
-    return builder.build(mediated.id, Assessment(checks=tuple(checks), estimate=estimate))

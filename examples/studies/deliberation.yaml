@@ -3,6 +3,6 @@ population: {kind: tasks, family: unlisted}
 rooms: 40
 baseline: {mode: poll}
 what_if:
-  debate: {mode: deliberate}
+  debate: {mode: debate}
 sweep:
   population.family: [hidden_profile, unlisted, trade, control]

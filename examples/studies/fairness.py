@@ -1,4 +1,4 @@
-"""A twin policy, a mediator and a metric for plugins.yaml."""
+"""A twin policy and a metric for plugins.yaml."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -6,10 +6,7 @@ from itertools import product
 from statistics import fmean
 from typing import override
 
-from negotiation.mediator import Briefing
-from parley.options import make_option
 from parley.rooms.ballots import Rating
-from parley.rooms.debate import DraftRecord, Line
 from scenarios.studies import Trial, TwinPolicy
 
 
@@ -24,24 +21,6 @@ class Demanding(TwinPolicy):
         """Stretch the scores away from the best one."""
         best = max(rating.score for rating in ratings)
         return [rating.replace(score=max(0, best - self.factor * (best - rating.score))) for rating in ratings]
-
-
-async def grant_wishes(briefing: Briefing) -> DraftRecord:
-    """Give everybody their first wish, then their second. A random person's position has one wish on each line."""
-    leader = briefing.leader
-    if briefing.review or not (leader and briefing.may_propose):
-        return DraftRecord(option=leader, lines=(Line(section="reasons", text="The count decides."),))
-
-    positions = [message.text.splitlines() for message in briefing.proposal.messages]
-    wishes = [label for turn in zip(*positions, strict=True) for label in turn]
-    choices = []
-    for issue in briefing.proposal.issues:
-        possible = {option.label: option for option in issue.candidates if option.label not in briefing.ruled_out}
-        granted = next(label for label in (*wishes, *possible) if label in possible)
-        choices.append(issue.choose(possible[granted]))
-
-    line = Line(section="decision", text="We take turns to choose.")
-    return DraftRecord(option=make_option(choices, line.text), is_proposal=True, lines=(line,))
 
 
 def gini(trial: Trial) -> float | None:

@@ -6,7 +6,6 @@ sweep:
   size: [3, 6]
 what_if:
   Nash rule: {rule: "nash:nash_product"}
-  taking turns: {mediator: "fairness:grant_wishes"}
   one is demanding: {policy: {use: "fairness:Demanding", factor: 3}, adopters: 1}
 metrics:
   gini: fairness:gini

@@ -10,29 +10,14 @@ from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from parley.issues import Issue
-from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, Candidate, Choice, Option, make_option
+from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, make_option
 from parley.profile.calendars import build_slot
 from parley.rooms.ballots import Ballot, CountedBallot, Rating, Veto
 from parley.rooms.outcomes import Ineligible, IneligibleReason
 from parley.rooms.question import RoomQuestion, format_option
 
 type Target = tuple[str, str]
-"""An issue's name and the ID of one of its candidates, or `MEDIATED` and the ID of the mediator's proposal."""
-
-
-def index_targets(ballot: Ballot) -> dict[Target, Rating]:
-    """Return a ballot's ratings on candidates and on the mediator's proposal."""
-    ratings = ballot.index_ratings()
-    if ballot.mediated:
-        ratings[MEDIATED, ballot.mediated.option] = ballot.mediated
-    return ratings
-
-
-def list_targets(option: Option | None) -> set[Target]:
-    """Return what a person rates of an option: the mediator's proposal as a whole, or else each candidate."""
-    if option is None:
-        return set()
-    return {(MEDIATED, option.id)} if option.wording else set(option.parts)
+"""An issue's name and the ID of one of its candidates."""
 
 
 def make_unknown_rating(option: str) -> Rating:
@@ -53,17 +38,14 @@ class Opinions:
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(ballots))
 
-        self._ratings = {person: index_targets(ballot) for person, ballot in ballots.items()}
+        self._ratings = {person: ballot.index_ratings() for person, ballot in ballots.items()}
         self._vetoes: defaultdict[Target, dict[str, Veto]] = defaultdict(dict)
         self._refusers: defaultdict[Target, set[str]] = defaultdict(set)
-        self._agreeing: defaultdict[Target, set[str]] = defaultdict(set)
         for person in self.people:
-            for target in ballots[person].agreed_parts:
-                self._agreeing[target].add(person)
             for target, rating in self._ratings[person].items():
                 if rating.veto:
                     self._vetoes[target][person] = rating.veto
-                if rating.refuses and not rating.predicted and person not in self._agreeing[target]:
+                if rating.refuses and not rating.predicted:
                     self._refusers[target].add(person)
 
     @cached_property
@@ -80,10 +62,6 @@ class Opinions:
     def refuses(self, person: str, issue: str, candidate: str) -> bool:
         """Return whether the person says no to a candidate. One that they have not rated is not refused."""
         return person in self._refusers[issue, candidate]
-
-    def get_agreeing(self, issue: str, candidate: str) -> set[str]:
-        """Return who has agreed to a result with this candidate. They count as voters on it, but not on its rivals."""
-        return self._agreeing[issue, candidate]
 
     def find_rating(self, person: str, issue: str, candidate: str) -> Rating | None:
         """Return the person's rating for an issue name and candidate ID, or None."""
@@ -164,7 +142,7 @@ def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> I
     if issue.subject_kind == "task" or issue.declines(candidate):
         return None
 
-    voters = _list_voters(issue, candidate, opinions)
+    voters = _list_voters(issue, opinions)
     refusals = sum(opinions.refuses(person, issue.name, candidate.id) for person in voters)
     if 2 * refusals > len(voters) or _loses_to_none(issue, candidate, voters, opinions):
         return "refused"
@@ -222,19 +200,19 @@ def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBa
         return None
 
     for issue, candidate in opinions.proposal.list_parts(option):
-        voters = _list_voters(issue, candidate, opinions)
+        voters = _list_voters(issue, opinions)
         refusals = sum(person in refusers or opinions.refuses(person, issue.name, candidate.id) for person in voters)
         if 2 * refusals > len(voters) and not issue.declines(candidate):
             return "refused"
     return None
 
 
-def _list_voters(issue: Issue, candidate: Candidate, opinions: Opinions) -> list[str]:
+def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:
     """Return the voters of whom a majority can refuse a candidate of this issue.
 
     For times, optional people are left out unless all are optional, so that they do not keep the others from meeting.
     """
-    voters = sorted({*opinions.voters, *opinions.get_agreeing(issue.name, candidate.id)})
+    voters = opinions.voters
     optional = set(opinions.proposal.optional)
     if optional and issue.offers_times and not optional.issuperset(opinions.proposal.participants):
         return [person for person in voters if person not in optional]

@@ -276,7 +276,6 @@ def build_pool(opinions: Opinions, rng: Random, earlier: Sequence[Pool] = ()) ->
     vetoes and past times. A solver may block for seconds.
 
     Args:
-        opinions: On a question without the mediator's candidates.
         rng: Shuffles the display order.
         earlier: Pools whose task plan is kept where possible, the preferred one first.
     """

@@ -7,7 +7,7 @@ from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
 from parley.issues import Issue
-from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Option
+from parley.options import REFUSED_BELOW, Candidate, Option
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.outcomes import Attendance, MissedTime
 
@@ -57,11 +57,9 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
         if issue.is_time(candidate):
             from_all |= _list_absent(inputs, issue, candidate)
 
-    ratings = inputs.collect_ratings(winner) if winner.wording else {}
-    won_over = {person for person, rating in ratings.items() if rating.is_own and rating.score > NO_OPINION}
     missed = []
     for issue, candidate in dated:
-        people = (from_all | _list_absent(inputs, issue, candidate)) - won_over
+        people = from_all | _list_absent(inputs, issue, candidate)
         missed.append(MissedTime(issue=issue.name, candidate=candidate.id, people=tuple(sorted(people))))
     return tuple(missed)
 

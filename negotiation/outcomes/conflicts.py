@@ -207,7 +207,7 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
         closing = describe_closing(history, history.current)
         return build_decision_query(closing, history.get_config().proposal, person, now)
 
-    proposal = history.build_proposal(history.last_count).replace(mediated=None)
+    proposal = history.build_proposal(history.last_count)
     choices = _drop_past(_list_favoured(own, proposal, history.last_count), proposal, now)
     return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
 

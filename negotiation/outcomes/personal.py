@@ -14,7 +14,6 @@ from parley.options import Candidate, Option
 from parley.profile.calendars import Slot, build_slot
 from parley.profile.description import describe_interval, format_period
 from parley.records import Value
-from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.summary import Closing
@@ -63,24 +62,6 @@ def describe_for_person(
     lines += [_describe_time(candidate, winner, room_zone, zone, headline) for candidate in attended]
     lines += _describe_prices(attended)
     return list(dict.fromkeys(filter(None, lines)))
-
-
-def quote_own_part(asked: RoomQuestion, record: DecisionRecord, person: str) -> list[str]:
-    """Return the lines of the mediator's decision that name a person. Where no tasks are listed, they give the work."""
-    if asked.tasks or record.written_by != "mediator":
-        return []
-    name = _find_distinct_name(asked, person)
-    decided = [line for section in record.sections if section.name == "decision" for line in section.lines]
-    return [line for line in decided if name in _WORD.findall(line)]
-
-
-def _find_distinct_name(asked: RoomQuestion, person: str) -> str | None:
-    """Return the first word of a person's name that no other participant's name has, if there is one."""
-    others = " ".join(asked.get_name(other) for other in asked.participants if other != person)
-    for word in _WORD.findall(asked.get_name(person)):
-        if word.isalpha() and word not in _WORD.findall(others):
-            return word
-    return None
 
 
 def describe_work(asked: RoomQuestion, winner: Option, person: str, zone: ZoneInfo) -> list[str]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
-from negotiation.outcomes.responses import judge_response
+from negotiation.outcomes.responses import find_response, judge_response
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
 from parley.identity import is_sample
@@ -12,12 +12,17 @@ from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
 
 
 def get_turnout(history: RoomHistory) -> Turnout | None:
-    """Return the turnout of a room's latest count, or None if the room does not wait for people."""
+    """Return a room's turnout, or None if it does not wait for people. An open room's has the uncounted answers too."""
     config = history.get_config()
-    for record in reversed(history.rounds):
-        if record.result and record.result.turnout:
-            return record.result.turnout
-    return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
+    counted = (record.result.turnout for record in reversed(history.rounds) if record.result)
+    turnout = next(filter(None, counted), None)
+    if turnout is None and config.wait_for_people:
+        turnout = Turnout(answered=0, expected=config.expected)
+    if turnout is None or history.status != "open" or history.is_settled:
+        return turnout
+
+    answered = sum(find_response(history, person) != "none" for person in config.proposal.participants)
+    return Turnout(answered=answered, expected=turnout.expected and max(turnout.expected, answered))
 
 
 def count_turnout(

@@ -79,8 +79,8 @@ class TallyInput:
 
     @property
     def unfilled_issues(self) -> list[Issue]:
-        """The issues for which nobody but the mediator has proposed a candidate."""
-        filled = {issue.name for issue in self.proposal.issues if issue.without_mediated().candidates}
+        """The issues for which nobody has proposed a candidate."""
+        filled = {issue.name for issue in self.proposal.issues if issue.candidates}
         return [issue for issue in self.config.proposal.issues if issue.name not in filled and not issue.candidates]
 
 
@@ -107,10 +107,10 @@ def find_winner(inputs: TallyInput) -> Ending:
 
     if inputs.excluded and len(options) == 1:  # the project's context has left no choice
         return Ending("decided", options[result.winner])
-    return check_quorum(inputs, options[result.winner], result.drawn)
+    return _check_quorum(inputs, options[result.winner], result.drawn)
 
 
-def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()) -> Ending:
+def _check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()) -> Ending:
     """Return how a count with this winner ends: decided, decided by few, tied, or without a quorum or an opinion.
 
     `drawn` has the IDs of the options in a random tie-break. Voters without an opinion lower the quorum; absent ones do
@@ -124,7 +124,7 @@ def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()
     if not answered and silent >= config.quorum:
         is_timeline = proposal.period and not proposal.shared_issues  # which is of use even as a guess
         return Ending("decided_by_few", winner, drawn) if is_timeline else Ending("no_opinion")
-    if not winner.wording and any(_do_all_abstain(issue, inputs.opinions) for issue in proposal.issues):
+    if any(_do_all_abstain(issue, inputs.opinions) for issue in proposal.issues):
         return Ending("no_opinion")
     if inputs.present < config.quorum or answered < _count_needed_opinions(config, silent):
         return Ending("no_quorum")

@@ -10,7 +10,7 @@ from negotiation.people.submissions import Submissions
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
 from parley.issues.time import TimeIssue
-from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate
+from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
 from parley.records import Value
 from parley.rooms.ballots import Rating
 from parley.rooms.context_checks import fill_shortlists
@@ -27,6 +27,10 @@ ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0,
 _DEFAULT_DAYS = 14
 _MAX_DAYS = 31
 IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
+PUBLIC_VETO = (
+    "Others see that “No”, and may guess at a limit. "
+    "To stay unnamed, leave it blank: if it would win, a private question follows."
+)
 CLEAR_YES = 3.5
 """From this score, an answer is a yes rather than an "if need be"."""
 
@@ -53,16 +57,6 @@ class BallotSection(Value):
     kind: IssueKind
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
-
-
-class BallotProposal(Value):
-    """The mediator's proposal, which is answered as a whole."""
-
-    id: str
-    label: str
-    wording: str
-    answer: CardAnswer | None = Field(description="What the person answered.")
-    in_doubt: bool = Field(default=False, description=IN_DOUBT)
 
 
 class BallotForm:
@@ -163,7 +157,7 @@ def list_ballot_issues(asked: RoomQuestion, filled: Sequence[Issue]) -> list[Iss
     by_name = {issue.name: issue for issue in filled}
     issues = []
     for original in asked.issues:
-        issue = by_name.get(original.name, original).without_mediated()
+        issue = by_name.get(original.name, original)
         is_open = original in asked.open_issues
         issues.append(_add_days(issue, asked) if isinstance(issue, TimeIssue) and is_open else issue)
     return issues
@@ -201,22 +195,6 @@ def mark_row(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:
         return
     for refusal in filter(issue.declines, issue.candidates):
         yield Mark(issue=issue.name, candidate=refusal.id, says="scored", score=MAX_SCORE - score)
-
-
-def mark_mediated(option: str, answer: CardAnswer | float) -> list[Mark]:
-    """Return the marks for an answer or a score (0-5) on the mediator's proposal with this ID."""
-    if answer == "cannot":
-        return [Mark(issue=MEDIATED, candidate=option, says="impossible"), *mark_mediated(option, "no")]
-    score = ANSWER_SCORES[answer] if isinstance(answer, str) else answer
-    return [Mark(issue=MEDIATED, candidate=option, says="scored", score=score)]
-
-
-def find_mediated_answer(own: OwnVote, counted: Rating) -> CardAnswer | None:
-    """Return a person's answer on the mediator's proposal. As in `list_standing_marks`, a yes in doubt is left out."""
-    target = MEDIATED, counted.option
-    if own.find_cannot(target):
-        return "cannot"
-    return None if own.favours(target) and counted.obstacles else find_answer(own.cast.get(target))
 
 
 def find_answer(score: float | None) -> BallotAnswer | None:

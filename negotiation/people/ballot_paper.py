@@ -5,7 +5,7 @@ from string import punctuation
 
 from parley.errors import RequestError
 from parley.issues import Issue
-from parley.options import MEDIATED, Candidate, Option
+from parley.options import Candidate, Option
 from parley.rooms.outcomes import Question, QuestionPart
 from parley.rooms.question import format_option
 from parley.rooms.submissions import BallotAccepted, CandidateAnswer, Mark, Submission, Vote
@@ -21,9 +21,8 @@ class BallotPaper:
     """Converts votes and answers into submissions, resolving candidates and options by ID or label."""
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
-        self.issues = [issue.without_mediated() for issue in issues]
+        self.issues = issues
         self.options = options
-        self.mediated = next((option for option in options if option.wording), None)
 
     def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
         """Convert a person's own vote into a submission.
@@ -87,10 +86,7 @@ class BallotPaper:
         return CandidateAnswer(person=person, question=id, marks=marks, proposed={question.issue: named})
 
     def _find_option(self, name: str) -> Option | None:
-        """Return the first option with this ID or label, or None.
-
-        The mediator's proposal is the last option, so a label that it shares names the listed one.
-        """
+        """Return the first option with this ID or label, or None."""
         wanted = name.strip().casefold()
         for option in self.options:
             if wanted in (option.id, format_option(option, self.issues).casefold()):
@@ -104,8 +100,6 @@ class BallotPaper:
             RequestError: The name is unknown or ambiguous (422).
         """
         option = self._find_option(name)
-        if option and option.wording:
-            return [Mark(issue=MEDIATED, candidate=option.id, says="chosen")]
         if option:
             return [
                 Mark(issue=choice.issue, candidate=candidate.id, says="chosen")

@@ -10,16 +10,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple, get_args
 
-from negotiation.options.opinions import Target, index_targets
+from negotiation.options.opinions import Target
 from parley.events.room import BallotCast, PoolBuilt, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.journal import StoredEvent
-from parley.options import MEDIATED, NO_OPINION, Candidate, Option
+from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.outcomes import PendingReason
 from parley.rooms.submissions import (
-    Agreed,
     BallotAccepted,
     CandidateAnswer,
     IssuesReviewed,
@@ -188,7 +187,7 @@ class _Basis(NamedTuple):
 
 def _index_doubts(ballot: Ballot) -> dict[Target, tuple[str, ...]]:
     """Return the evidence IDs of the unknown limits, for each target that the twin neither clears nor vetoes."""
-    ratings = index_targets(ballot)
+    ratings = ballot.index_ratings()
     return {target: rating.unknown_limits for target, rating in ratings.items() if rating.status == "unknown"}
 
 
@@ -198,20 +197,17 @@ class ConsentLog:
     Attributes:
         options: Everything that was ever put to the vote, by ID.
         ballots: By person, each ballot of their twin with the version that it is about, oldest first.
-        agreed: By the journal ID of an agreement, its option.
     """
 
     def __init__(self) -> None:
         self.options: dict[str, Option] = {}
         self.ballots: defaultdict[str, list[tuple[int, Ballot]]] = defaultdict(list)
-        self.agreed: dict[str, Option] = {}
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
         self._findings: defaultdict[str, _Findings] = defaultdict(_Findings)  # by person
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
         self._rated: set[Target] = set()
         self._offered: frozenset[Target] = frozenset()  # as of the latest result
-        self._winners: dict[str, tuple[int, Option]] = {}  # by `result_id`, with the version of the issues
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
         self._doubts: defaultdict[str, list[dict[Target, tuple[str, ...]]]] = defaultdict(list)  # like `ballots`
@@ -232,13 +228,11 @@ class ConsentLog:
                 if self._findings[ballot.person].ballot:
                     del self._findings[ballot.person]
                 self._findings[ballot.person].ballot = ballot
-                self._rated.update(index_targets(ballot))
+                self._rated.update(ballot.index_ratings())
             case TwinAbsent(absence=absence) if self._findings[absence.person].ballot is None:
                 self._findings[absence.person].ballot = Ballot(person=absence.person)
             case ResultReached(result=result):
                 self._offered = frozenset(self._rated)
-                if result.winner:
-                    self._winners[result.winner.result_id] = self._counted_version, result.winner
                 for question in result.questions:
                     findings = self._findings[question.person]
                     basis = _Basis(self._counted_version, findings, stored.recorded_at, is_question=True)
@@ -285,8 +279,7 @@ class ConsentLog:
         """Return the limits that `target` may break, by the twin's ballots at or since the vote with this ID."""
         found: set[str] = set()
         for doubts in self._doubts[person][self._last_ballots[id] :]:
-            for covered in self._list_covered(target):
-                found.update(doubts.get(covered, ()))
+            found.update(doubts.get(target, ()))
         return found
 
     def find_vote_consent(self, id: str, target: Target) -> Consent:
@@ -296,7 +289,7 @@ class ConsentLog:
         """
         doubts = {*get_args(PendingReason)}
         violations: set[str] = set()
-        for rating in self._list_ratings(id, target):
+        if rating := self._find_rating(id, target):
             if not (rating.veto and rating.veto.booked):
                 doubts.update(rating.unknown_limits)
                 violations.update(rating.violations)
@@ -305,7 +298,7 @@ class ConsentLog:
 
         joint: set[str] = set()
         if ballot := self._find_ballot(id):
-            clashes = (clash for clash in ballot.clashes if self._list_covered(target).intersection(clash.parts))
+            clashes = (clash for clash in ballot.clashes if target in clash.parts)
             joint.update(ballot.sum_limits, *(clash.limits for clash in clashes))
         return Consent(frozenset(doubts | violations), frozenset(violations), frozenset(joint))
 
@@ -315,13 +308,13 @@ class ConsentLog:
         Those are the evidence IDs that were `asked` about. One that was only a doubt then is not accepted as a
         violation.
         """
-        ratings = self._list_ratings(id, target)
+        rating = self._find_rating(id, target)
         doubts = frozenset(asked)
         if not self._bases[id].is_question:
             return Consent(doubts)
-        if not ratings:  # the twin was absent, so the question came from what the room recalled
+        if rating is None:  # the twin was absent, so the question came from what the room recalled
             return Consent(doubts, doubts)
-        return Consent(doubts, doubts.intersection(cause for rating in ratings for cause in rating.violations))
+        return Consent(doubts, doubts.intersection(rating.violations))
 
     def _find_ballot(self, id: str) -> Ballot | None:
         """Return the twin's ballot that the submission with this ID responds to, if any.
@@ -332,19 +325,10 @@ class ConsentLog:
         ballot = basis.findings.ballot
         return None if ballot and ballot.vetoed_since and ballot.vetoed_since > basis.at else ballot
 
-    def _list_covered(self, target: Target) -> set[Target]:
-        """Return what a yes to a target is about: the target itself and, for the mediator's proposal, its parts."""
-        issue, id = target
-        if issue != MEDIATED or id not in self.options:
-            return {target}
-        proposed = self.options[id]
-        return {target, *proposed.parts, *proposed.with_listed_ids().parts}
-
-    def _list_ratings(self, id: str, target: Target) -> list[Rating]:
-        """Return the twin's ratings on a target and its parts, as they stood for the submission with this ID."""
+    def _find_rating(self, id: str, target: Target) -> Rating | None:
+        """Return the twin's rating on a target, as it stood for the submission with this ID."""
         ballot = self._find_ballot(id)
-        ratings = index_targets(ballot) if ballot else {}
-        return [ratings[covered] for covered in self._list_covered(target) if covered in ratings]
+        return ballot.index_ratings().get(target) if ballot else None
 
     def _record_submission(self, id: str, submission: Submission, at: datetime) -> None:
         """Note what a vote or answer rests on, or forget the findings that a submission makes out of date."""
@@ -356,10 +340,6 @@ class ConsentLog:
             case Vote(version=int(version), is_delayed=True):
                 self._bases[id] = _Basis(version, _Findings(), at)
                 self._shown[id] = frozenset()
-            case Agreed(option=option) if option in self._winners:
-                version, winner = self._winners[option]
-                self._bases[id] = _Basis(version, _Findings(), at)
-                self.agreed[id] = winner
             case Vote(person=person) | CandidateAnswer(person=person) | BallotAccepted(person=person):
                 self._bases[id] = _Basis(len(self._issues) - 1, self._findings[person], at)
             case ProfileChanged(person=person) | Joined(person=person):

@@ -10,17 +10,16 @@ from functools import cached_property
 from math import ceil
 from statistics import fmean
 
-from negotiation.options.opinions import Opinions, Target, index_targets, list_targets, make_unknown_rating
+from negotiation.options.opinions import Opinions, Target, make_unknown_rating
 from negotiation.people.consent import NO_CONSENT, Listing
 from negotiation.people.own_vote import OwnMark, OwnScore, OwnVote
 from parley.attributes import NonChoice
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
-from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option
+from parley.options import EVEN_ODDS, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option
 from parley.profile.base import CheckContext
 from parley.rooms.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import MAX_SCORE
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""
@@ -31,22 +30,17 @@ EXTRA_TASK_COST = 0.6
 
 def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: RoomQuestion, *, is_removed: bool = False) -> Ballot:
     """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
-    if own.agreements:
-        agreed = {target for option in own.agreements.values() for target in list_targets(option)}
-        ballot = ballot.replace(agreed_parts=sorted(agreed))
-    if not (own.is_given or is_removed or proposal.mediated):
+    if not (own.is_given or is_removed):
         return ballot
 
-    marker = _Marker(ballot.person, own, proposal, index_targets(ballot))
+    marker = _Marker(ballot.person, own, proposal, ballot.index_ratings())
     ratings = [IssueRatings(issue=issue.name, ratings=marker.rate_issue(issue)) for issue in proposal.issues]
-    mediated = marker.rate_mediated(proposal.mediated) if proposal.mediated else None
     if not is_removed:
-        return ballot.replace(ratings=ratings, mediated=mediated, scored_by="person" if own.has_voted else "twin")
+        return ballot.replace(ratings=ratings, scored_by="person" if own.has_voted else "twin")
 
     return Ballot(
         person=ballot.person,
         ratings=tuple(issue.replace(ratings=list(map(_keep_veto, issue.ratings))) for issue in ratings),
-        mediated=mediated and _keep_veto(mediated),
         clashes=tuple(clash for clash in ballot.clashes if clash.veto),
         scored_by="nobody",
     )
@@ -66,8 +60,7 @@ def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequenc
         person=person,
         ratings=tuple(ratings),
         predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
-        own=own.is_given or bool(own.agreements),
-        agreed=tuple(sorted(option.id for option in options if own.find_agreement(option))),
+        own=own.is_given,
     )
 
 
@@ -81,17 +74,13 @@ class _Marker:
     twin: Mapping[Target, Rating]
 
     def rate_issue(self, issue: Issue) -> tuple[Rating, ...]:
-        """Return the ratings on an issue's candidates, with the person's marks and any inherited vetoes applied.
-
-        What the mediator adds must not change the meaning of a "no" to a listed candidate.
-        """
-        listed = issue.without_mediated()
+        """Return the ratings on an issue's candidates, with the person's marks and any inherited vetoes applied."""
         ratings: list[Rating] = []
-        favoured = [candidate for candidate in listed.candidates if self.own.favours((issue.name, candidate.id))]
+        favoured = [candidate for candidate in issue.candidates if self.own.favours((issue.name, candidate.id))]
         for candidate in issue.candidates:
             rating = self._rate_candidate(issue, candidate)
-            if candidate.is_choice and not candidate.is_mediated:
-                rating = self._apply_refusal(rating, listed, candidate, favoured)
+            if candidate.is_choice:
+                rating = self._apply_refusal(rating, issue, candidate, favoured)
             ratings.append(rating)
 
         listings = [Listing(issue, candidate) for candidate in issue.candidates]
@@ -102,32 +91,6 @@ class _Marker:
                 vetoes.append((listing, _build_absence(evidence) if listing.is_time else _build_veto(evidence)))
         return tuple(self._inherit_veto(rating, listing, vetoes) for listing, rating in rated)
 
-    def rate_mediated(self, option: Option) -> Rating:
-        """Return the twin's rating of the mediator's proposal, with the person's own marks applied.
-
-        Rewording a proposal does not undo their veto of it.
-        """
-        target = MEDIATED, option.id
-        rating = self._apply_marks(self._settle(target), target)
-        times = [part for issue, part in self.proposal.list_parts(option) if issue.is_time(part)]
-        is_new_time = any(time.is_mediated for time in times)
-
-        for marked, own in self.own.list_proposals():
-            is_veto = own.mark.says == "impossible" or (is_new_time and own.mark.score < REFUSED_BELOW)
-            if not (is_veto and self._repeats(option, marked)) or self.own.favours(target):
-                continue
-            if len(times) == len(option.parts) and self.person in self.proposal.optional:
-                return rating.replace(score=0, refuses=True, veto=None if rating.has_own_veto else rating.veto)
-            if marked.id == option.id or any(part.is_mediated for _, part in self.proposal.list_parts(option)):
-                return _make_own_rating(option.id, 0, own.evidence_id).replace(veto=_build_veto(own.evidence_id))
-            rating = rating.add_unknown_limits(["limit"])  # other conditions on listed options: they are asked
-
-        consent = self.own.get_consent(target)
-        rating = consent.settle(rating)
-        if consent.violations and not (rating.veto or rating.is_own):  # the twin's score rested on the lifted veto
-            return rating.replace(score=max(ACCEPTED_SCORE, rating.score), basis="stated", predicted=False)
-        return rating
-
     def _settle(self, target: Target) -> Rating:
         """Return the twin's rating on a target, without the limits despite which the person accepts it."""
         return self.own.get_consent(target).settle(self.twin.get(target) or make_unknown_rating(target[1]))
@@ -136,7 +99,7 @@ class _Marker:
         """Return a candidate's rating after the person's marks on it, or after their choice of a rival."""
         target = issue.name, candidate.id
         rating = self._settle(target)
-        if target not in self.own.marks and not candidate.listed_id:
+        if target not in self.own.marks:
             target = issue.name, candidate.label.lower()  # what a person proposed may stand under another ID
         if target in self.own.marks:
             return self._apply_marks(rating, target)
@@ -204,44 +167,20 @@ class _Marker:
     def _inherit_veto(self, rating: Rating, listing: Listing, vetoes: Sequence[tuple[Listing, Veto]]) -> Rating:
         """Return a vetoed rating if a veto of another candidate covers this one, and otherwise the rating as it is.
 
-        A twin's veto is inherited only by what that twin has not seen, and by the same at the mediator's time.
+        A twin's veto is inherited only by what that twin has not seen.
         """
         if rating.veto or rating.is_own:
             return rating
         for vetoed, veto in vetoes:
             is_binding = veto.is_own or listing.target not in self.twin or self._is_refused(vetoed)
-            is_same = vetoed.candidate.id == listing.candidate.listed_id
-            if (is_binding or is_same) and self._is_covered(listing, vetoed, veto):
+            is_same_time = listing.overlaps(vetoed) and listing.candidate.timing == vetoed.candidate.timing
+            if is_binding and veto.kind == "calendar" and is_same_time:
                 return Rating(option=rating.option, score=0, confidence=1, evidence=(veto.evidence_id,), veto=veto)
         return rating
 
     def _is_refused(self, listing: Listing) -> bool:
         """Return whether the person's vote says no to a candidate."""
         return self.own.cast.get(listing.target, NO_OPINION) < REFUSED_BELOW
-
-    def _is_covered(self, listing: Listing, vetoed: Listing, veto: Veto) -> bool:
-        """Return whether the veto of one candidate extends to another.
-
-        A listed time must be the same. One of the mediator's need only overlap, unless the person accepts it.
-        """
-        candidate = listing.candidate
-        mediated = self.proposal.mediated
-        overlaps = veto.kind == "calendar" and listing.overlaps(vetoed)
-        if not (mediated and candidate.is_mediated):
-            return overlaps and candidate.timing == vetoed.candidate.timing
-
-        is_taken_back = veto.is_own and self.own.favours((MEDIATED, mediated.id))
-        return (overlaps or listing.name == vetoed.name) and not is_taken_back
-
-    def _repeats(self, option: Option, earlier: Option) -> bool:
-        """Return whether an option has each part of an earlier one, by its label or at an overlapping time."""
-        parts = [Listing(*part) for part in self.proposal.list_parts(option)]
-        for old in (Listing(*part) for part in self.proposal.list_parts(earlier)):
-            rivals = [new for new in parts if new.issue.name == old.issue.name]
-            label = old.candidate.label.casefold()
-            if not any(new.candidate.label.casefold() == label or new.overlaps(old) for new in rivals):
-                return False
-        return True
 
 
 def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
@@ -308,8 +247,6 @@ class _Combiner:
     def rate(self, option: Option) -> Rating:
         """Rate an option by its parts, then add what concerns only the whole."""
         rating = self._rate_parts(option)
-        if option.wording:
-            rating = self._add_wording(rating, option)
 
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)
@@ -319,9 +256,7 @@ class _Combiner:
         if own and own.score < REFUSED_BELOW and rating.status == "unknown":
             return rating.replace(score=0, unknown_limits=(), veto=_build_veto(own.evidence_id))
 
-        # An agreement scores only the whole. Scores of its parts would also raise the rivals that share them.
-        agreement = self.own.find_agreement(option)
-        return _apply_score(rating, MAX_SCORE, agreement) if agreement else rating
+        return rating
 
     @cached_property
     def _has_tasks(self) -> bool:
@@ -364,42 +299,6 @@ class _Combiner:
             return members[0]
         score = self._issues[choice.issue].combine_scores([member.score for member in members])
         return _merge(choice.issue, members, score)
-
-    def _add_wording(self, parts: Rating, option: Option) -> Rating:
-        """Combine the rating on the parts of the mediator's proposal with that on its wording.
-
-        The limits of both hold. The score is the person's own, else from their votes on parts, else the twin's.
-        """
-        wording = self.opinions.get_rating(self.person, MEDIATED, option.id)
-        both = _merge(option.id, [parts, wording], wording.score)
-        if both.veto:
-            return both.add_unknown_limits([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
-        scored = wording if wording.is_own else self._derive_from_votes(wording, option)
-        return scored.replace(unknown_limits=both.unknown_limits)
-
-    def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
-        """Return whether the person voted for the mediator's proposal although their twin vetoes it."""
-        return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
-
-    def _derive_from_votes(self, wording: Rating, proposed: Option) -> Rating:
-        """Rate a proposal by the person's votes on its parts or rivals, or else as their twin rates its wording.
-
-        A vote on a day holds at the mediator's hours, unless their twin is against those.
-        """
-        option = proposed.with_listed_ids()
-        parts = self._rate_parts(option)
-        if option.parts != proposed.parts and wording.is_clear and wording.score < min(NO_OPINION, parts.score):
-            return wording
-
-        for whole in self.own.scores.values():
-            if whole.parts == option.parts:
-                return _apply_score(parts, whole.score, whole.evidence_id)
-        if any(self.own.marks[part].mark.is_rating for part in option.parts if part in self.own.marks):
-            return parts
-
-        listings = [Listing(*part) for part in self.opinions.proposal.list_parts(option)]
-        seen = (listing for listing in listings if not self.own.has_missed(listing.target))
-        return _pass_over(wording) if any(self.own.passes_over(*part) for part in seen) else wording
 
     def _list_commitments(self, option: Option) -> list[Listing]:
         """Return the parts of an option that ask something of the person."""
@@ -470,10 +369,9 @@ class _Combiner:
         if rating.veto or not self.own.scores or self.person in proposal.optional:
             return rating
 
-        then = self._list_scores_at(option) or self._list_scores_at(option.with_listed_ids())
-        is_meant = own or (option.wording and not self.own.favours((MEDIATED, option.id)))
-        if is_meant and then and all(scored.score < REFUSED_BELOW for scored in then):
-            return rating.replace(score=0, veto=_build_absence((own or then[0]).evidence_id))
+        then = self._list_scores_at(option)
+        if own and then and all(scored.score < REFUSED_BELOW for scored in then):
+            return rating.replace(score=0, veto=_build_absence(own.evidence_id))
         return rating
 
     def _list_scores_at(self, option: Option) -> list[OwnScore]:

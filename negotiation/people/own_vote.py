@@ -11,9 +11,9 @@ from negotiation.options.opinions import Target
 from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
 from parley.issues import Issue
-from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
+from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
 from parley.rooms.ballots import Rating
-from parley.rooms.submissions import Agreed, BallotAccepted, CandidateAnswer, Left, Mark, Removed, Submission, Vote
+from parley.rooms.submissions import BallotAccepted, CandidateAnswer, Left, Mark, Removed, Submission, Vote
 
 
 class OwnMark(NamedTuple):
@@ -54,9 +54,8 @@ class OwnVote:
         unseen_times: The times that were added after their vote, and that they have yet to answer.
         removed_vetoes: What they have vetoed and the organiser has removed, each with the journal ID of the veto.
         is_given: The person has voted or answered about a candidate or an option.
-        agreements: The options that they have agreed to since their last vote, by the agreement's journal ID.
         has_delegated: They leave it to their twin, whatever leads.
-        has_responded: They have voted, agreed or accepted their ballot, even if that no longer holds.
+        has_responded: They have voted or accepted their ballot, even if that no longer holds.
     """
 
     def __init__(self, person: str, submissions: Submissions) -> None:
@@ -74,7 +73,6 @@ class OwnVote:
         self.unseen_times: set[Target] = set()
         self.removed_vetoes: dict[Hashable, tuple[Listing, str]] = {}
 
-        self.agreements: dict[str, Option] = {}
         self.has_delegated = False
         self.has_responded = False
         self._acceptance: str | None = None
@@ -115,8 +113,6 @@ class OwnVote:
         consent = self._consents.get(target, NO_CONSENT)
         if option in self.scores:
             return Consent.join([consent, self.scores[option].consent])
-        if (MEDIATED, option) in self._consents:
-            return Consent.join([consent, self._consents[MEDIATED, option]])
         return consent
 
     def list_unaccepted(self, target: Target, rating: Rating) -> frozenset[str]:
@@ -129,16 +125,12 @@ class OwnVote:
         return Consent(doubts=frozenset(self._confirmed.get(target, ()))).settle(rating)
 
     def passes_over(self, issue: Issue, candidate: Candidate) -> bool:
-        """Return whether the person chose a rival of the candidate, or a proposal of the mediator that lacks it."""
+        """Return whether the person chose a rival of the candidate."""
         target = issue.name, candidate.id
         if issue.picks_several or target in self.marks or self.has_missed(target):
             return False
 
-        chosen = [own.mark for own in self.marks.values() if own.mark.says == "chosen"]
-        if any(mark.issue == issue.name for mark in chosen):
-            return True
-        proposals = [option for option, own in self.list_proposals() if own.mark in chosen]
-        return any(target not in option.parts | option.with_listed_ids().parts for option in proposals)
+        return any(own.mark.says == "chosen" and own.mark.issue == issue.name for own in self.marks.values())
 
     def has_missed(self, target: Target) -> bool:
         """Return whether the person has voted, but only before this came onto the ballot."""
@@ -158,45 +150,21 @@ class OwnVote:
             return False
         return self.has_missed(target) if self.has_voted else self._acceptance is not None
 
-    def find_agreement(self, option: Option) -> str | None:
-        """Return the journal ID of the person's agreement to this very result, or None."""
-        return next((id for id, agreed in self.agreements.items() if agreed.is_same_result(option)), None)
-
-    def list_proposals(self) -> list[tuple[Option, OwnMark]]:
-        """Return each proposal of the mediator that the person marked, with a standing "cannot" or the last mark."""
-        marked = []
-        for target, own in self.marks.items():
-            if own.mark.issue == MEDIATED and own.mark.candidate in self._log.options:
-                marked.append((self._log.options[own.mark.candidate], self.find_cannot(target) or own))
-        return marked
-
-    def find_cannot(self, target: Target) -> OwnMark | None:
-        """Return the mark by which the person has called something impossible, unless they have taken that back."""
-        own = self.possibilities.get(target)
-        return own if own and own.mark.says == "impossible" and not self.favours(target) else None
-
     @property
     def _listings(self) -> dict[Target, Listing]:
         """The candidates of the current version of the issues."""
         return self._log.compare(self._version, self._version).after
 
     def _read_responses(self, submissions: Submissions) -> None:
-        """Replay what the person has agreed to, accepted, or left to their twin."""
+        """Replay what the person has accepted, or left to their twin."""
         for id, submission in submissions.get_own(self.person).items():
-            self.has_responded |= isinstance(submission, Vote | Agreed | BallotAccepted)
+            self.has_responded |= isinstance(submission, Vote | BallotAccepted)
             match submission:
-                case Agreed() if id in self._log.agreed:
-                    option = self._log.agreed[id]
-                    if option.with_listed_ids().parts.isdisjoint(self._compare_since(id).removed):
-                        self.agreements[id] = option
-                case Vote():
-                    self.agreements = {}
                 case BallotAccepted(question="", is_delegated=False):
                     self._acceptance = id
                 case BallotAccepted():
                     self.has_delegated = True
                 case Left() | Removed():
-                    self.agreements = {}
                     self._acceptance = None
                     self.has_delegated = False
                     self.has_responded = False

@@ -156,18 +156,6 @@ class Availability(Model):
     routine: Literal["sleep", "work"] | None = None
 
 
-class BallotProposal(Model):
-    """The mediator's proposal, which is answered as a whole."""
-
-    id: str
-    label: str
-    wording: str
-    answer: Literal["yes", "if_need_be", "no", "cannot"] | None
-    """What the person answered."""
-    in_doubt: bool = False
-    """It may conflict with one of their hard limits, so `no` is a veto."""
-
-
 class BallotRow(Model):
     """One thing to answer."""
 
@@ -526,10 +514,9 @@ class DeadLetterOut(Model):
 class DecisionRecord(Model):
     """What a room decided and why. It holds nothing that only its reader may know.
 
-    Attributes:     byline: The date and the participants.     headline: The mediator's. In code's: any crossed
-    red line, then the result and how firm it is, or what leads.     count: One line on the ballots, if any.
-    Under the mediator's headline, it first says how firm the result is.     written_by: Who wrote the sections.
-    Code always writes `notes`, and adds the count's faults to `open_points`.
+    Attributes:     byline: The date and the participants.     headline: The result and how firm it is, or what
+    leads.     count: One line on the ballots, if any.     written_by: Who wrote the sections. In a poll, code
+    does.
     """
 
     title: str
@@ -975,16 +962,10 @@ class InvitationOut(Model):
     question: str | None = None
     timezone: str | None = None
     turnout: parley.rooms.outcomes.Turnout | None = None
-    is_debate_pending: bool = False
-    """A debate with an LLM is running or about to start."""
     secret: bool = False
     notice: str = ""
     """Who will see the vote. Show it with the ballot."""
     ballot: list[BallotSection] = Field(default_factory=list)
-    proposal: BallotProposal | None = None
-    """The mediator's. Null while a seat needs approval."""
-    leading: LeadingResult | None = None
-    """After a debate, if you can join at once. Show it first."""
 
 
 class InvitedRoom(Model):
@@ -1079,16 +1060,6 @@ class KnowledgeOutput(Model):
     recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
     price: str | None = None
     currency: str | None = None
-
-
-class LeadingResult(Model):
-    """What the twins propose, in the words that a guest of the room would read."""
-
-    id: str
-    """Send it as `agree` when joining."""
-    headline: str
-    details: list[str]
-    """What to read first: the decision in full, and its open points."""
 
 
 class LinkOut(Model):
@@ -1295,22 +1266,8 @@ class NotificationOut(Model):
     text: str
     link: str
     """The URL fragment of the web page to open."""
-    proposal: NotifiedProposal | None
-    """With `proposals`: what you can agree to, if anything."""
     created_at: datetime
     read: bool
-
-
-class NotifiedProposal(Model):
-    """What leads in a room that waits for the reader. It is never mailed.
-
-    Attributes:     option: The ID with which to agree.     details: What to read before agreeing: the decision
-    in full, and its open points.     is_debate_pending: The twins are debating again, or are about to.
-    """
-
-    option: str
-    details: list[str]
-    is_debate_pending: bool
 
 
 class Offer(Model):
@@ -1377,8 +1334,6 @@ class OwnBallot(Model):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
-    proposal: BallotProposal | None = None
-    """The mediator's proposal, if one stands."""
     version: int
     """How often the options have been edited. Send it back with the vote."""
     secret: bool
@@ -1524,6 +1479,8 @@ class PreviewOut(Model):
     timezone: str
     """The IANA zone in which the room would read days and hours."""
     understanding: Understanding
+    mode: Literal["debate", "poll"]
+    """What kind of room it would be."""
     participants: list[str]
     """Who would be asked."""
     keeps_link: bool
@@ -1839,7 +1796,7 @@ class PublicConfig(Model):
     open_to_members: bool
     from_message: str | None
     is_secret: bool
-    mode: Literal["deliberate", "poll"]
+    mode: Literal["debate", "poll"]
     rule: str
     seed: int
     quorum: int
@@ -1936,7 +1893,7 @@ class PublicRating(Model):
 class PublicResult(Model):
     """The result of one round, as typed values. The record has it in words.
 
-    Attributes:     id: What an agreement names: the winner, with the dates of its tasks. None without a winner.
+    Attributes:     id: It identifies the winner, with the dates of its tasks. None without a winner.
     provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
     best_guess: Plausible errors in the twins' guesses would change the winner.     questions: What the round
     asked the reader.     ruled_out: The labels of what is not possible for somebody.     best_attended: If no
@@ -2086,18 +2043,7 @@ class ReconciliationReport(Model):
 class RecordSection(Model):
     """Statements in plain text, under a heading."""
 
-    name: Literal[
-        "headline",
-        "decision",
-        "reasons",
-        "alternatives",
-        "dissent",
-        "open_points",
-        "next_steps",
-        "phrases",
-        "positions",
-        "notes",
-    ]
+    name: Literal["decision", "reasons", "alternatives", "dissent", "positions", "open_points", "next_steps", "notes"]
     title: str
     lines: list[str]
 
@@ -2155,6 +2101,8 @@ class RoomOut(Model):
     room_id: str
     proposal_id: str
     title: str
+    mode: Literal["debate", "poll"]
+    """What kind of room it is."""
     understanding: Understanding
 
 
@@ -2183,10 +2131,6 @@ class RoomProgress(Model):
     """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
     is_reading: bool = False
     """A twin was still reading at the last count. No room waits for a long history."""
-    next_pass_at: datetime | None = None
-    """When the twins will debate the new comments."""
-    is_debate_pending: bool = False
-    """A debate with an LLM is running or about to start."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
@@ -2719,10 +2663,6 @@ class VoteIn(Model):
     """The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
-    proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = None
-    """On the mediator's proposal. `cannot` is a veto."""
-    proposal_id: str | None = None
-    """That of the ballot. If it was replaced: 409."""
     version: int | None = None
     """That of the ballot. If the options have been edited since: 409."""
     why: str | None = None
@@ -2798,14 +2738,10 @@ class YourPart(Model):
     """Your answer, if it holds for what leads. Your twin gives none."""
     is_asked_again: bool
     """You have answered before, but not on what leads now."""
-    first_step: Literal["agree", "ballot"]
-    """What to show first: what leads, to `agree` to, or the `ballot`."""
     for_you: list[str]
     """What the result or what leads means for you: your tasks, time and price."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
-    passes_left: int
-    """How many more passes participants can start. The organiser has no limit."""
     is_guest: bool
     """You may read this room, but nothing else of its project."""
     may_manage: bool = False

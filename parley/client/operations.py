@@ -240,10 +240,8 @@ class Operations:
     def list_notices(self, uid: str) -> list[models.Notice]:
         """List the decisions that went against your veto or an unused limit."""
 
-    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset", "proposals"])
-    def list_notifications(
-        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, proposals: bool = NOT_GIVEN
-    ) -> models.Inbox:
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
+    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
         """List a person's notifications. Answered questions and replaced results are left out."""
 
     @operation("POST", "/people/{uid}/notifications/read")
@@ -603,7 +601,7 @@ class Operations:
         question: str,
         project: str,
         idempotency_key: str | None = NOT_GIVEN,
-        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
+        mode: Literal["debate", "poll"] | None = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -638,7 +636,7 @@ class Operations:
         self,
         *,
         question: str,
-        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
+        mode: Literal["debate", "poll"] | None = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -704,7 +702,7 @@ class Operations:
 
     @operation("PUT", "/rooms/{id}/agreements/{uid}")
     def agree(self, id: str, uid: str, *, option: str) -> models.SubmissionOut:
-        """Say yes to what leads, and leave the other options to your twin. If something else leads by now: 409.
+        """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
         It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your
         name.
@@ -718,22 +716,16 @@ class Operations:
         /rooms/{id}/votes/{uid}.
         """
 
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "proposal_id", "delegate"])
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "delegate"])
     def accept_ballot(
-        self,
-        id: str,
-        uid: str,
-        *,
-        version: int | None = NOT_GIVEN,
-        proposal_id: str | None = NOT_GIVEN,
-        delegate: bool = NOT_GIVEN,
+        self, id: str, uid: str, *, version: int | None = NOT_GIVEN, delegate: bool = NOT_GIVEN
     ) -> models.SubmissionOut:
         """Let your twin's ballot stand as your answer, for the options that it shows.
 
         The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
-        ballot's `version` and `proposal_id` (empty if it has none) to get 409 if the options have changed since
-        you read it. An empty ballot, or one with blank rows, gets 409 too. With `delegate`, you leave it to
-        your twin, whatever it knows and whatever leads. It has no effect on a closed room.
+        ballot's `version` to get 409 if the options have changed since you read it. An empty ballot, or one
+        with blank rows, gets 409 too. With `delegate`, you leave it to your twin, whatever it knows and
+        whatever leads. It has no effect on a closed room.
         """
 
     @operation("POST", "/rooms/{id}/close")
@@ -759,8 +751,8 @@ class Operations:
     ) -> models.PublicMessage:
         """Say something to a room in which you have a seat. Your twin learns from it.
 
-        An open room debates again after 30 seconds, if a pass is left. In a closed one, your twin tells you of
-        a conflict. Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
+        In a closed room, your twin tells you of a conflict. Repeating your latest message, or a request with
+        the same `Idempotency-Key`, adds nothing.
         """
 
     @operation("DELETE", "/rooms/{id}/messages/{message}", query=["keep_back"])
@@ -807,10 +799,7 @@ class Operations:
 
     @operation("POST", "/rooms/{id}/passes")
     def request_pass(self, id: str) -> None:
-        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
-
-        Any participant may ask. After three passes, only the organiser may.
-        """
+        """Have the twins debate again, with what has been said since. A poll refuses it."""
 
     @operation("GET", "/rooms/{id}/record.md")
     def get_record_markdown(self, id: str) -> str:
@@ -820,8 +809,7 @@ class Operations:
     def release_in_room(self, id: str, uid: str, source: str) -> models.RoomReleaseOut:
         """Release a source to a room's project or, if you are a guest, to that room alone.
 
-        The twins then debate again, if the room is open and you may ask for another pass. The release holds
-        either way.
+        Your twin then speaks again, if the room is open and takes that. The release holds either way.
         """
 
     @operation("POST", "/rooms/{id}/reopen")
@@ -842,8 +830,6 @@ class Operations:
         scores: Mapping[str, float] = NOT_GIVEN,
         answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
         ideas: Mapping[str, str] = NOT_GIVEN,
-        proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = NOT_GIVEN,
-        proposal_id: str | None = NOT_GIVEN,
         version: int | None = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
         post_why: bool = NOT_GIVEN,

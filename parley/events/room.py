@@ -3,13 +3,12 @@
 from typing import Literal
 
 from parley.context import ProjectContext
-from parley.errors import LlmFailure
 from parley.events.base import Event
 from parley.issues import Issue
 from parley.options import Candidate
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
-from parley.rooms.debate import DraftRecord, Message, Opening
+from parley.rooms.debate import Message, Opening
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary
@@ -31,19 +30,6 @@ class ContextRead(Event):
     context: ProjectContext
 
 
-class PassStarted(Event):
-    """A pass begins.
-
-    Attributes:
-        is_closing: The room is about to close.
-        is_rewrite: It keeps the debate, and only writes and checks a text for the result.
-    """
-
-    kind: Literal["pass"] = "pass"
-    is_closing: bool = False
-    is_rewrite: bool = False
-
-
 class PositionWritten(Event):
     """A twin's position and note. Other people see only a position that is posted."""
 
@@ -52,11 +38,11 @@ class PositionWritten(Event):
 
 
 class TwinReplied(Event):
-    """A twin has had its turn. Without a `message`, it had nothing to add."""
+    """A twin has posted a message other than its position."""
 
     kind: Literal["reply"] = "reply"
     person: str
-    message: Message | None = None
+    message: Message
 
 
 class DaysProposed(Event):
@@ -75,16 +61,11 @@ class CandidatesParsed(Event):
 
 
 class BallotCast(Event):
-    """A twin's sealed ballot. It counts until `basis`, a hash of what the twin was asked, changes.
-
-    Attributes:
-        is_check: The twin has read the latest draft.
-    """
+    """A twin's sealed ballot. It counts until `basis`, a hash of what the twin was asked, changes."""
 
     kind: Literal["ballot"] = "ballot"
     ballot: Ballot
     basis: str = ""
-    is_check: bool = False
 
 
 class TwinAbsent(Event):
@@ -93,34 +74,6 @@ class TwinAbsent(Event):
     kind: Literal["absence"] = "absence"
     absence: Absence
     basis: str = ""
-
-
-class TextDrafted(Event):
-    """The mediator's text before its check. Never published.
-
-    Attributes:
-        has_rival: An earlier proposal was leading, and stays unless this one wins.
-        is_correction: It is proposed in answer to comments. Earlier proposals lapse, even if this one fails.
-    """
-
-    kind: Literal["draft"] = "draft"
-    text: DraftRecord
-    has_rival: bool = False
-    is_correction: bool = False
-
-
-class PassEnded(Event):
-    """A pass is over.
-
-    Attributes:
-        text: What has passed the check. Without it, code writes the record.
-        is_postponed: It met an outage of the LLM or unread text, and is repeated afterwards.
-    """
-
-    kind: Literal["text"] = "text"
-    text: DraftRecord | None = None
-    llm_failure: LlmFailure | None = None
-    is_postponed: bool = False
 
 
 class PoolBuilt(Event):
@@ -211,15 +164,12 @@ class RoundStarted(Event):
 RoomEvent = (
     RoomOpened
     | ContextRead
-    | PassStarted
     | PositionWritten
     | TwinReplied
     | DaysProposed
     | CandidatesParsed
     | BallotCast
     | TwinAbsent
-    | TextDrafted
-    | PassEnded
     | PoolBuilt
     | BallotCounted
     | RoundFailed

@@ -139,7 +139,7 @@ class BaseIssue(Value):
 
     def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
         """Return what each row of the person's own ballot shows, by the ID of the candidate that it scores."""
-        return {candidate.id: candidate for candidate in self.candidates if not candidate.is_mediated}
+        return {candidate.id: candidate for candidate in self.candidates}
 
     @property
     def has_avoidable_items(self) -> bool:
@@ -187,11 +187,6 @@ class BaseIssue(Value):
     def with_candidates(self, candidates: Iterable[Candidate]) -> Self:
         """Return the issue with these candidates instead."""
         return self.replace(candidates=tuple(candidates))
-
-    def without_mediated(self) -> Self:
-        """Return the issue without the candidates that exist only as parts of the mediator's proposal."""
-        listed = [candidate for candidate in self.candidates if not candidate.is_mediated]
-        return self if len(listed) == len(self.candidates) else self.with_candidates(listed)
 
     def extend(self, proposed: Iterable[Candidate]) -> Self:
         """Return the issue with proposed candidates appended, up to `MAX_CANDIDATES` in all.

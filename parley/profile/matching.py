@@ -6,7 +6,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.attributes import Topic
 from parley.errors import LlmFailure
-from parley.options import Candidate, Goal, Option, SubjectKind
+from parley.options import Candidate, Goal, SubjectKind
 from parley.profile.agenda import assess_time
 from parley.profile.assessment import Assessment, build_check, is_in_force
 from parley.profile.base import CheckContext
@@ -28,11 +28,6 @@ class MatchOption(Value):
     candidate: Candidate
     goal: Goal = "take"
     lacks_hours: bool = False
-
-    @property
-    def is_wording(self) -> bool:
-        """Whether it is the wording of a mediator's proposal, which belongs to no issue."""
-        return not self.issue
 
 
 class Passage(Value):
@@ -56,19 +51,6 @@ class SelectedEvidence(Value):
     choices: tuple[str, ...]
 
 
-class TextCheck(Value):
-    """A mediator's text that a twin checks for its person.
-
-    Attributes:
-        proposal: What it puts forward, if anything.
-        is_silent: The group has heard nothing from the person or their twin.
-    """
-
-    lines: tuple[str, ...] = ()
-    proposal: Option | None = None
-    is_silent: bool = False
-
-
 class MatchRequest(Value):
     """Options to judge for one person. It holds private evidence, so no words of the answer may reach anybody else.
 
@@ -76,8 +58,7 @@ class MatchRequest(Value):
         topics: What each issue counts as being about, by its name. One that is missing may be about anything.
         selected: What an LLM is shown of the profile. None means all of it.
         comments: What the person has said in this room, oldest first.
-        debate: What others have said there, as `RoomQuestion.list_heard` gives it. For a check, all that was said.
-        check: Set if the options are those of a mediator's text.
+        debate: What others have said there, as `RoomQuestion.list_heard` gives it.
         timezone: The time zone of the options.
         group_size: How many people share a group price.
         conversation: Relevant messages of others to the project, oldest first.
@@ -92,7 +73,6 @@ class MatchRequest(Value):
     passages: tuple[Passage, ...] = ()
     comments: tuple[Passage, ...] = ()
     debate: tuple[dict[str, str], ...] = ()
-    check: TextCheck | None = None
     asked_at: AwareDatetime
     timezone: str = "UTC"
     group_size: int = 1
@@ -104,12 +84,10 @@ class MatchResult(Value):
     """One assessment per option, in order.
 
     Attributes:
-        struck: The lines of a checked text that misstate or expose the person, numbered from 1.
         llm_failure: Why only arithmetic and the tables were used.
     """
 
     assessments: tuple[Assessment, ...]
-    struck: tuple[int, ...] = ()
     llm_failure: LlmFailure | None = None
 
 

@@ -242,9 +242,7 @@ class Ballot(Value):
     """A twin's sealed ballot. It has all that a room needs to count any combination of the candidates.
 
     Attributes:
-        ratings: On the candidates of each issue, including the mediator's.
-        mediated: On the wording of the mediator's proposal, whose ID is its `option`.
-        struck_lines: The lines of a checked text that misstate or expose the person, numbered from 1.
+        ratings: On the candidates of each issue.
         sum_limits: By evidence ID, the limits that several parts could exceed together.
         importance: Weights by issue name that sum to 1.
         hours: The most hours of tasks that the person can take on, if that is known.
@@ -258,14 +256,12 @@ class Ballot(Value):
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
-        agreed_parts: Set by the room: the issue names and candidate IDs of what the person has agreed to.
         limits_digest: Tells the twin later whether it has learned of a limit that this ballot lacks.
+        limits_version: The twin's `digest_limits` just before it rated. No room closes on an outdated one.
     """
 
     person: PersonId
     ratings: tuple[IssueRatings, ...] = ()
-    mediated: Rating | None = None
-    struck_lines: tuple[int, ...] = ()
     clashes: tuple[Clash, ...] = ()
     sum_limits: dict[str, PriceLimit | Capacity] = Field(default_factory=dict)
     importance: dict[str, float] = Field(default_factory=dict)
@@ -281,8 +277,8 @@ class Ballot(Value):
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
-    agreed_parts: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda parts: not parts)
     limits_digest: str | None = None
+    limits_version: str = Field(default="", exclude_if=lambda version: not version)
 
     @property
     def is_awaited(self) -> bool:
@@ -299,8 +295,8 @@ class Ballot(Value):
         return {(group.issue, rating.option): rating for group in self.ratings for rating in group.ratings}
 
 
-CastBy = Literal["twin", "person", "agreement", "both"]
-"""A twin's ballot, a person's own vote, their agreement to what led, or their input with the twin's for the rest."""
+CastBy = Literal["twin", "person", "both"]
+"""A twin's ballot, a person's own vote, or their input with the twin's for the rest."""
 
 
 class CountedBallot(Value):
@@ -308,15 +304,13 @@ class CountedBallot(Value):
 
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
-        own: It includes the person's own vote, agreement or answer.
-        agreed: The IDs of the options to which the person has agreed.
+        own: It includes the person's own vote or answer.
     """
 
     person: PersonId
     ratings: tuple[Rating, ...]
     predicted: bool = False
     own: bool = False
-    agreed: tuple[str, ...] = ()
 
     def find_rating(self, option: str) -> Rating | None:
         """Return the rating on the option with this ID, or None if there is none."""
@@ -324,15 +318,14 @@ class CountedBallot(Value):
 
     @property
     def favourites(self) -> list[Rating]:
-        """The ratings of what the person agreed to, or else the best ones that are in favour. None has a veto.
+        """The best ratings that are in favour. None has a veto.
 
         Among equals, those that the person gave displace their twin's.
         """
         liked = [rating for rating in self.ratings if rating.veto is None and rating.score > NO_OPINION]
         top_score = max((rating.score for rating in liked), default=0)
         best = [rating for rating in liked if rating.score == top_score]
-        agreed = [rating for rating in liked if rating.option in self.agreed]
-        return agreed or [rating for rating in best if rating.is_own] or best
+        return [rating for rating in best if rating.is_own] or best
 
     @property
     def choice(self) -> str:
@@ -343,8 +336,6 @@ class CountedBallot(Value):
     def cast_by(self) -> CastBy:
         """Who is behind the favourites or, if there are none, behind the ratings."""
         decisive = self.favourites or self.ratings
-        if any(rating.option in self.agreed for rating in self.favourites):
-            return "agreement"
         if self.own and all(rating.is_own for rating in decisive):
             return "person"
         return "both" if self.own else "twin"

@@ -20,6 +20,7 @@ ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""
 
 _NOT_HASHED = (
+    "mode",
     "title",
     "wait_for_people",
     "closes_at",
@@ -42,7 +43,7 @@ MAX_NAMES = 12
 """The most people whom one sentence names."""
 MAX_TITLE_CHARS = 60
 
-Mode = Literal["deliberate", "poll"]
+Mode = Literal["debate", "poll"]
 
 CONCURRENT_TWINS = 32
 WEEK_S = 7 * 24 * 3600
@@ -60,9 +61,11 @@ _MAX_WAIT = timedelta(days=366)
 class RoomTerms(Value):
     """The procedure of a room. By default, twins debate and decide without waiting for people."""
 
-    mode: Mode = Field(
-        default="deliberate",
-        description="deliberate: twins debate, and a mediator writes the decision. poll: ballots only",
+    mode: Mode | None = Field(
+        default=None,
+        description="debate: twins negotiate one proposal. poll: ballots on listed options. Default: a debate, except "
+        "for a choice only among times, or listed options with `admits_guests`. A secret room, or one without an LLM, "
+        "is always a poll",
     )
     optional: tuple[PersonId, ...] = Field(
         default=(),
@@ -99,6 +102,7 @@ class RoomConfig(RoomTerms):
     """The frozen configuration of a room.
 
     Attributes:
+        mode: What kind of room it is, whether or not its opener asked for that.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -115,6 +119,7 @@ class RoomConfig(RoomTerms):
         discarded: Who was removed together with their vetoes.
     """
 
+    mode: Mode = "poll"
     proposal: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)
@@ -160,8 +165,13 @@ class RoomConfig(RoomTerms):
 
     @property
     def has_debate(self) -> bool:
-        """Whether it has passes. A poll has only ballots."""
-        return self.mode == "deliberate" and not self.is_secret
+        """Whether it is a debate, and not a poll."""
+        return self.mode == "debate"
+
+    @property
+    def has_statements(self) -> bool:
+        """Whether twins post plain statements in it, as they do in a poll without an LLM, unless that is secret."""
+        return self.model is None and not self.is_secret
 
     @property
     def veto_holders(self) -> tuple[str, ...]:

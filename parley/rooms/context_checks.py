@@ -71,7 +71,7 @@ def apply_context(proposal: RoomQuestion) -> RoomQuestion:
         )
         issues.append(_limit_set(proposal, issue.with_candidates(allowed)))
 
-    listed = {issue.name for issue in proposal.issues if issue.without_mediated().candidates}
+    listed = {issue.name for issue in proposal.issues if issue.candidates}
     is_possible = all(issue.candidates for issue in issues if issue.name in listed)
     return proposal.close(issues if is_possible else ())
 

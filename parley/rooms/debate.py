@@ -1,4 +1,4 @@
-"""What is said in a room: messages, positions, notes, the mediator's draft, and how a person lets their twin speak."""
+"""What is said in a room: messages, positions, notes, and how a person lets their twin speak."""
 
 from collections.abc import Mapping
 from enum import IntEnum
@@ -8,7 +8,7 @@ from pydantic import Field
 
 from parley.errors import LlmFailure
 from parley.identity import PersonId
-from parley.options import Candidate, Option
+from parley.options import Candidate
 from parley.records import Value
 
 MAX_MESSAGE_LENGTH = 4000
@@ -23,8 +23,6 @@ MEDIATOR = ""
 SpeakingMode = Literal["speak_for_me", "only_vote"]
 """A twin speaks from what is released to the project, or says nothing."""
 
-Section = Literal["headline", "decision", "reasons", "alternatives", "dissent", "open_points", "next_steps", "phrases"]
-"""Where a line of the mediator belongs. `phrases` stands for its translation of code's words, in the check."""
 
 BRIEF_PREFIX = "brief-"
 """Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
@@ -61,7 +59,6 @@ class Message(Value):
         replies_to: The ID of the message that it answers.
         sources: The IDs of all entries and posts that its writer read. Never published.
         used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.
-        reserve: Those that a position left out, and that could answer another member. Never published.
         proposed: The candidates that it adds to a room, by issue name.
         stances: What its words say of the listed candidates, if code wrote them.
     """
@@ -74,7 +71,6 @@ class Message(Value):
     replies_to: str | None = None
     sources: tuple[str, ...] = ()
     used: tuple[str, ...] = ()
-    reserve: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     stances: tuple[CandidateStance, ...] = Field(default=(), exclude_if=lambda stances: not stances)
 
@@ -105,32 +101,12 @@ class Withdrawal(Value):
     by_organiser: bool = False
 
 
-class RedLine(Value):
-    """A firm refusal, in `words` that are copied from a posted message. It is no veto.
-
-    Attributes:
-        parts: The issue name and the ID of each candidate that it refuses.
-        options: Whether whole options cross it, by ID, as far as the mediator has judged them.
-    """
-
-    person: PersonId
-    message: str
-    words: str
-    parts: tuple[tuple[str, str], ...] = ()
-    options: dict[str, bool] = Field(default_factory=dict)
-
-    def is_crossed_by(self, result: Option) -> bool:
-        """Return whether a result does what the person refuses."""
-        return self.options.get(result.id, not result.parts.isdisjoint(self.parts))
-
-
 class Opening(Value):
-    """What a twin brings to a pass.
+    """What a twin first brings to a room.
 
     Attributes:
         position: Written from `group` entries alone. None if none bears on the question.
         note: The `mediator` entries that bear on it. Only the mediator and the person read them.
-        red_lines: Those of the position, if code wrote it. Otherwise the mediator finds them.
         importing: The twin is still reading a message or a few files.
         llm_failure: Why there is no position.
         is_absent: The twin was asked, and did not answer.
@@ -141,62 +117,10 @@ class Opening(Value):
     mode: SpeakingMode = "only_vote"
     position: Message | None = None
     note: tuple[Source, ...] = ()
-    red_lines: tuple[RedLine, ...] = ()
     importing: bool = False
     llm_failure: LlmFailure | None = None
     is_absent: bool = False
     limits_digest: str = ""
-
-
-class Line(Value):
-    """One statement of a record, which stands alone."""
-
-    section: Section
-    text: str
-
-
-class DraftRecord(Value):
-    """The mediator's draft of a record, with the result that it is about.
-
-    Attributes:
-        option: The result that it words. None if there is no agreement.
-        is_proposal: The mediator puts that option forward. Otherwise the count has chosen it.
-        translations: The headings and other phrases that code adds, in the question's language, by their English.
-    """
-
-    option: Option | None
-    is_proposal: bool = False
-    lines: tuple[Line, ...]
-    red_lines: tuple[RedLine, ...] = ()
-    translations: dict[str, str] = Field(default_factory=dict)
-
-    @property
-    def headline(self) -> str:
-        """The decision in one sentence. Empty if that was struck, and in the texts of 0.3.0."""
-        return " ".join(line.text for line in self.lines if line.section == "headline")
-
-    def explains(self, winner: Option | None) -> bool:
-        """Return whether it is about this result."""
-        if self.is_proposal and self.option and winner:  # the count adds dates and the project's facts
-            return self.option.id == winner.id
-        return self.option == winner
-
-    def list_checked(self) -> list[Line]:
-        """Return all that the mediator wrote, including new options. Twins number these lines from 1."""
-        lines = list(self.lines)
-        if self.option and self.is_proposal:
-            for choice in self.option.choices:
-                added = [candidate for candidate in choice.candidates if candidate.is_mediated]
-                lines += [Line(section="decision", text=candidate.words) for candidate in added]
-        if self.translations:
-            lines.append(Line(section="phrases", text=" / ".join(sorted(self.translations.values()))))
-        return lines
-
-    def list_for_twins(self) -> list[str]:
-        """Return the checked lines with new options by their labels alone. Twins get their contents as typed values."""
-        choices = self.option.choices if self.option else ()
-        labels = {candidate.words: candidate.description for choice in choices for candidate in choice.candidates}
-        return [labels.get(line.text, line.text) for line in self.list_checked()]
 
 
 class Reach(IntEnum):

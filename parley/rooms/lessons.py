@@ -1,6 +1,6 @@
 """What a room passes on for twins to learn from. None of it is stored as it is."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from parley.options import Goal, Option
@@ -17,20 +17,16 @@ class VoteLesson:
         proposal: The room's question, with the issues and their candidates.
         options: The complete answers on the ballot. They map the option IDs in a vote's `scores` to candidates.
         expected: The ratings on the twin's ballot, by issue name and candidate ID. Empty if it has cast none.
-        adopted: The IDs of the candidates with which the room has closed. Nobody can withdraw those.
-        why: The person's reason. None keeps the one that they gave with their vote.
+        why: The person's reason.
         replaced: Their earlier vote, which this one ends.
-        is_agreement: They only agreed to what led, and rated nothing.
     """
 
     given: Vote | CandidateAnswer
     proposal: RoomQuestion
     options: Sequence[Option]
     expected: Mapping[tuple[str, str], Rating]
-    adopted: Collection[str]
-    why: str | None = ""
+    why: str = ""
     replaced: Vote | None = None
-    is_agreement: bool = False
 
 
 @dataclass(frozen=True)

@@ -25,9 +25,6 @@ PersonResponse = Literal["none", "agreed", "voted", "accepted", "delegated"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
 it to their twin."""
 
-FirstStep = Literal["agree", "ballot"]
-"""What a participant is shown first: what leads, with Agree and Object, or their ballot."""
-
 
 class Turnout(Value):
     """How many people have `answered` in person. Every reader sees all of it.
@@ -74,7 +71,7 @@ QuestionKind = Literal[
 
 
 class QuestionPart(Value):
-    """A candidate that a person is asked to confirm. Without an `issue`, it is the mediator's proposal.
+    """A candidate that a person is asked to confirm.
 
     `evidence` holds limit IDs, or a `PendingReason`.
     """

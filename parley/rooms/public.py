@@ -14,11 +14,13 @@ from parley.options import Option
 from parley.profile.estimates import Basis
 from parley.records import Value
 from parley.rooms.config import CloseReason, Mode, ReadBy, RoomStatus
-from parley.rooms.debate import Message, MessageKind, Section, SpeakingMode
+from parley.rooms.debate import Message, MessageKind, SpeakingMode
 from parley.rooms.outcomes import IneligibleReason, Outcome, PendingReason, Question, Turnout
 from parley.rooms.results import Rule
 
-SectionName = Literal[Section, "positions", "open_points", "notes"]
+SectionName = Literal[
+    "decision", "reasons", "alternatives", "dissent", "positions", "open_points", "next_steps", "notes"
+]
 
 
 class Public(Value):
@@ -110,9 +112,9 @@ class DecisionRecord(Public):
 
     Attributes:
         byline: The date and the participants.
-        headline: The mediator's. In code's: any crossed red line, then the result and how firm it is, or what leads.
-        count: One line on the ballots, if any. Under the mediator's headline, it first says how firm the result is.
-        written_by: Who wrote the sections. Code always writes `notes`, and adds the count's faults to `open_points`.
+        headline: The result and how firm it is, or what leads.
+        count: One line on the ballots, if any.
+        written_by: Who wrote the sections. In a poll, code does.
     """
 
     title: str
@@ -123,19 +125,6 @@ class DecisionRecord(Public):
     count: str = ""
     sections: tuple[RecordSection, ...] = ()
     written_by: Literal["mediator", "code"] = "code"
-
-    def list_details(self) -> tuple[str, ...]:
-        """Return the lines that somebody must know in order to agree, beyond the headline."""
-        lines = []
-        if self.written_by == "mediator":  # Then this line has any red line that is crossed.
-            lines.append(self.count)
-        for section in self.sections:
-            unsaid = [line for line in section.lines if line.casefold() not in self.headline.casefold()]
-            if section.name == "decision":
-                lines += unsaid
-            elif section.name == "open_points" and unsaid:
-                lines.append(f"{section.title}: {' '.join(unsaid)}")
-        return tuple(lines)
 
 
 class PublicVeto(Public):
@@ -282,7 +271,7 @@ class PublicResult(Public):
     """The result of one round, as typed values. The record has it in words.
 
     Attributes:
-        id: What an agreement names: the winner, with the dates of its tasks. None without a winner.
+        id: It identifies the winner, with the dates of its tasks. None without a winner.
         provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
         best_guess: Plausible errors in the twins' guesses would change the winner.
         questions: What the round asked the reader.
@@ -361,7 +350,7 @@ class PublicConfig(Public):
 
 
 class Frame(Public):
-    """An event of a room: it has `opened`, a `pass` has begun, or that pass has ended with its `text`, if any."""
+    """An event of a room. Without further fields, it has `opened`."""
 
     at: datetime
 

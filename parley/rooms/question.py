@@ -42,9 +42,7 @@ class RoomQuestion(Value):
         opened_by: The signed-in person who opened the room.
         optional: The participants who need not attend.
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
-        mediated: The mediator's proposal. Its new candidates are among those of the `issues`.
-        messages: The part of the debate that the twin is given, oldest first. Never stored.
-        transcript: For a check, the whole debate, with the replies that a ballot does not read. Never stored.
+        messages: The part of the conversation that the twin is given, oldest first. Never stored.
         cited: For a ballot, the IDs of the entries that the twin's position and note rest on. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
         is_new_matter: It was asked as "something else", so repeating words or options revisits no decision.
@@ -71,9 +69,7 @@ class RoomQuestion(Value):
     opened_by: PersonId | None = None
     optional: tuple[PersonId, ...] = ()
     admits_guests: bool = False
-    mediated: Option | None = None
     messages: tuple[Message, ...] = ()
-    transcript: tuple[Message, ...] = Field(default=(), exclude=True)
     cited: tuple[str, ...] = Field(default=(), exclude=True)
     searches: tuple[str, ...] = Field(default=(), exclude_if=lambda searches: not searches)
 

@@ -62,10 +62,10 @@ class Vote(Value):
 
 
 class Agreed(Value):
-    """A person's own yes to what leads. It leaves the other options to their twin, and lifts no veto or doubt.
+    """A person's own yes to the proposal of a debate. It lifts no veto or doubt. A poll does not take it.
 
     Attributes:
-        option: The `result_id` of the leading option that they saw.
+        option: The ID of what they saw.
     """
 
     kind: Literal["agree"] = "agree"
@@ -115,7 +115,7 @@ class NoteCorrected(Value):
 
 
 class PassRequested(Value):
-    """A participant or their comment asks for another debate. `person` is None for the organiser, who has no limit."""
+    """A participant asks for another pass of a debate. `person` is None for the organiser."""
 
     kind: Literal["pass"] = "pass"
     person: str | None = None

@@ -20,7 +20,7 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.relevance import ask_with_fitting
 from actors.selection import join_searches
-from actors.speaking import WRITE_REPLY
+from actors.speaking import WRITE_TURN
 from parley.iterables import take_within
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
@@ -134,7 +134,7 @@ class TwinAgent(BaseChatAgent):
             """Write from the wordings of these entries."""
             oldest_first = sort_by_date(entries)
             sources = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in oldest_first]
-            speech = await WRITE_REPLY.run(model, TURN_PROMPT, data, sources)
+            speech = await WRITE_TURN.run(model, TURN_PROMPT, data, sources)
             return speech.text
 
         selector = self._core.twin.memory.selector

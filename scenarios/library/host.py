@@ -9,10 +9,8 @@ from statistics import mode
 from ingestion.events.chunking import find_pasted
 from negotiation.audit import AuditedParticipant
 from negotiation.commands import Command, PostComment
-from negotiation.comments import find_next_pass
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
-from negotiation.mediator_llm import build_mediator
 from negotiation.parsing.job import build_parser
 from negotiation.reopening import Role
 from negotiation.room import Room
@@ -25,7 +23,7 @@ from parley.errors import LlmError
 from parley.events.base import ByteRange
 from parley.identity import new_transaction, room_address, twin_address
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import CountRetried, PassRequested, ProfileChanged
+from parley.rooms.submissions import CountRetried, ProfileChanged
 from parley.settings import Settings
 from scenarios.library.problems import warn
 from scenarios.library.runtime import VolatileSetAside, build_model, cache_responses
@@ -33,7 +31,7 @@ from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import VolatileTwin, build_learner
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
-_UNUSABLE = "The LLM gave an unusable answer, so the decision may lack a position, a ballot or the mediator's text."
+_UNUSABLE = "The LLM gave an unusable answer, so the decision may lack a position or a ballot."
 
 
 class _InputClock:
@@ -58,9 +56,11 @@ class VolatileRoomHost:
 
         self._leases = VolatileLeases()
         self._journal = VolatileJournal(settings.clock, self._leases)
-        self._learner = build_learner(self._journal, twins)
         self._rooms = Rooms(
-            self._journal, _InputClock(twins), learner=self._learner, find_pasted=partial(_find_pasted, twins)
+            self._journal,
+            _InputClock(twins),
+            learner=build_learner(self._journal, twins),
+            find_pasted=partial(_find_pasted, twins),
         )
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
@@ -150,20 +150,17 @@ class VolatileRoomHost:
             self._counted[uid] = known
 
     async def _skip_pauses(self) -> None:
-        """Request at once what a server does after a pause: a count that met an outage, and a debate of comments."""
+        """Request at once what a server does after a pause: a count that met an outage."""
         history = await self.read_history()
         if history.waiting_for == "llm":
             await self._rooms.submit(self._id, CountRetried(), key=new_transaction())
-        if find_next_pass(history):
-            author = history.debate.list_unheard_comments()[-1].person
-            await self._rooms.submit(self._id, PassRequested(person=author))
 
     async def _run(self, config: RoomConfig) -> None:
         """Run the product's room from its journal. That asks no twin if nothing is new."""
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         with cache_responses(self._id, self._responses):
-            await Room(config, participants, journal, mediator=build_mediator(self._model), learner=self._learner).run()
+            await Room(config, participants, journal).run()
 
 
 async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:

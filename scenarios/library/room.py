@@ -142,7 +142,7 @@ class Room:
         return run_blocking(self._host.view(uid)).build_state(twin.core.person.timezone).you.for_you
 
     def agree(self, twin: Twin) -> None:
-        """Say the person's own yes to what leads. It is refused if a twin has learnt something that changes that."""
+        """Say the person's own yes to the proposal of a debate. In a poll, use `vote` or `leave_to_twin`."""
         uid = self._get_uid(twin)
         result = run_blocking(self._host.view()).build_state().result
         if result is None or result.id is None:
@@ -169,7 +169,7 @@ class Room:
             raise ValueError('Give a favourite or scores: room.vote(ana, "pizza") or room.vote(ana, {"pizza": 4}).')
 
     def comment(self, twin: Twin, text: str) -> None:
-        """Post the person's own words for all to read. In an open room, the twins then debate again."""
+        """Post the person's own words for all to read."""
         if not (isinstance(text, str) and text.strip()):
             raise ValueError('Give a comment: room.comment(ana, "I can drive.").')
         self._submit(PostComment(self._get_uid(twin), text))

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from parley.errors import VoteError
 from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent
-from parley.options import Candidate, Option
+from parley.options import Candidate
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
@@ -95,21 +95,17 @@ class Delegate:
         """Propose nothing."""
         return {}
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate the listed candidates and the mediator's proposal by their points. Object to none of the `lines`."""
+    async def digest_limits(self) -> str:
+        """Return "", because its limits never change."""
+        return ""
+
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        """Rate the listed candidates by their points."""
         return Ballot(
             person=self.person,
             ratings=tuple(map(self._rate_issue, self.table)),
-            mediated=self._rate_option(proposal.mediated) if proposal.mediated else None,
             importance=self.importance,
         )
-
-    def _rate_option(self, option: Option) -> Rating:
-        """Rate a whole option by the sum of its parts' points."""
-        parts = sorted(option.parts)
-        points = sum(self.table[issue][candidate] for issue, candidate in parts)
-        veto = next((self.vetoes[part] for part in parts if part in self.vetoes), None)
-        return _build_rating(option.id, points, self.max_points, veto)
 
     def _rate_issue(self, issue: str) -> IssueRatings:
         """Rate each candidate of an issue by its points."""

@@ -41,7 +41,7 @@ class TwinPolicy:
         return await self.twin.write_position(proposal)
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Reply to the proposal's messages, if there is anything to add."""
+        """Propose the person's likes for the open issues, if any."""
         return await self.twin.write_reply(proposal)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -66,12 +66,13 @@ class TwinPolicy:
         """Return days for the open time issues, by issue name."""
         return await self.twin.propose_days(proposal)
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Return the honest twin's ballot, with each issue's ratings passed through `report`.
+    async def digest_limits(self) -> str:
+        """Return the honest twin's hash of its person's limits."""
+        return await self.twin.digest_limits()
 
-        The mediator's proposal and the `lines` of its text are judged honestly.
-        """
-        ballot = await self.twin.cast_ballot(proposal, lines)
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        """Return the honest twin's ballot, with each issue's ratings passed through `report`."""
+        ballot = await self.twin.cast_ballot(proposal)
         return ballot.replace(ratings=[issue.replace(ratings=self.report(issue.ratings)) for issue in ballot.ratings])
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:

@@ -102,7 +102,7 @@ class ProfileTwin:
         return await self._build_speaker(proposal).write_position()
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Reply to the proposal's messages, if there is anything to add."""
+        """Propose the person's likes for the open issues, if any."""
         return await self._build_speaker(proposal).write_reply()
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -128,6 +128,10 @@ class ProfileTwin:
         """Return free days by the name of each open time issue."""
         return propose_days(self._build_policy(proposal=proposal).profile, proposal)
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
-        return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal, lines)).ballot
+    async def digest_limits(self) -> str:
+        """Return "", because its limits never change."""
+        return ""
+
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        """Rate every candidate."""
+        return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal)).ballot

@@ -10,9 +10,8 @@ from functools import lru_cache
 from typing import Any, Protocol
 
 from negotiation.audit import AuditedParticipant, AuditSource
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
 from negotiation.journal import RoomJournal
-from negotiation.mediator import Mediator
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.room import Room
@@ -81,11 +80,11 @@ class RoomRun:
 
     @property
     def llm_failures(self) -> int:
-        """The number of positions, ballots and texts for which the LLM gave no usable answer."""
-        debate = self.history.debate
+        """The number of positions and ballots for which the LLM gave no usable answer."""
         ballots = [stored.event.ballot for stored in select(self.events, BallotCast)]
-        ends = [debate_round.end for debate_round in debate.passes if debate_round.end]
-        return sum(answer.llm_failure is not None for answer in (*debate.openings.values(), *ballots, *ends))
+        return sum(
+            answer.llm_failure is not None for answer in (*self.history.conversation.openings.values(), *ballots)
+        )
 
     @property
     def ballots(self) -> dict[str, CountedBallot]:
@@ -135,7 +134,6 @@ async def simulate_room(
     absent: Sequence[str] = (),
     now: datetime = NOW,
     chat: Chat = take_turns,
-    mediator: Mediator | None = None,
     answer_s: float | None = None,
     llm: str | None = None,
     **request_fields: Any,
@@ -146,16 +144,16 @@ async def simulate_room(
         audit: Check vetoes against each participant's journal.
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
-        chat: Orders the turns of the debate.
-        mediator: Writes the decision and its record. Without one, the count decides.
-        llm: The name of the twins' LLM. Without one, they reply only in a deadlock.
+        chat: Orders the turns of the twins that speak.
+        llm: The name of the twins' LLM. Without one, the room is a poll.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
         RequestError: The request is invalid.
     """
-    config = configure_simulation([twin.person for twin in people], now, request_fields).replace(model=llm)
+    config = configure_simulation([twin.person for twin in people], now, request_fields)
+    config = config.replace(model=llm, mode=choose_mode(request_fields.get("mode"), config.proposal, has_llm=bool(llm)))
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
 
@@ -167,5 +165,5 @@ async def simulate_room(
     journal = VolatileJournal(clock, leases)
     await Rooms(journal, clock).open(config)
     room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-    result = await Room(config, participants, room_journal, chat, mediator).run()
+    result = await Room(config, participants, room_journal, chat).run()
     return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)

@@ -3,11 +3,9 @@
 import asyncio
 import time
 from contextlib import AsyncExitStack
-from functools import partial
 from random import Random
 from typing import Any, NamedTuple
 
-from negotiation.mediator_llm import build_mediator
 from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings
@@ -16,7 +14,7 @@ from parley.system.processes import reduce_garbage_collection
 from scenarios.simulation.policy import LIES, Liar
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
-from scenarios.studies.guards import GuardedPolicy, call_mediator
+from scenarios.studies.guards import GuardedPolicy
 from scenarios.studies.plugins import PluginError
 from scenarios.studies.populations import SampledGroup, load_population
 from scenarios.studies.responses import ReplayingModel, ResponseStore
@@ -88,7 +86,7 @@ async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableB
 
 
 async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, model: ChatModel | None) -> Trial:
-    """Run one room with the condition's liar, policy, mediator and absences, and measure the utilities.
+    """Run one room with the condition's liar, policy and absences, and measure the utilities.
 
     Raises:
         ValueError: A plugin failed, or somebody who was not meant to be absent gave no valid answer.
@@ -105,13 +103,8 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
             built = policy.call(twin, rng=Random(f"{seed}/{twin.person}"), model=model)
             people[index] = GuardedPolicy(twin, policy, built, failures)
 
-    mediator = build_mediator(model)
-    if condition.mediator:
-        mediator = partial(call_mediator, condition.mediator, rng=Random(seed), model=model)
     answer_s = _LLM_ANSWER_S if model else None
-    run = await simulate_room(
-        people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, llm=condition.llm, **request
-    )
+    run = await simulate_room(people, absent=absent, now=condition.now, answer_s=answer_s, llm=condition.llm, **request)
 
     if failures:
         raise failures[0]

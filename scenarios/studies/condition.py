@@ -1,7 +1,6 @@
 """A condition: everything that determines a series of simulated rooms."""
 
 from hashlib import sha256
-from inspect import iscoroutinefunction
 from typing import Any, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
@@ -35,8 +34,7 @@ class StudyCondition(Value):
         says: By person ID, a text that the twin learns before the room opens.
         policy: Builds a participant from an honest twin, like `TwinPolicy`.
         adopters: How many of each room's first participants use `policy`. None means all.
-        mediator: A `Mediator`.
-        llm: The name of the model that twins and the mediator use. None means offline mode.
+        llm: The name of the model that twins use. None means offline mode.
     """
 
     model_config = ConfigDict(frozen=True, extra="allow")
@@ -51,7 +49,6 @@ class StudyCondition(Value):
     says: dict[str, str] = Field(default_factory=dict)
     policy: Plugin | None = None
     adopters: int | None = Field(default=None, ge=0)
-    mediator: Plugin | None = None
     llm: str | None = None
 
     @property
@@ -62,7 +59,7 @@ class StudyCondition(Value):
     @property
     def import_paths(self) -> list[str]:
         """The import paths of all plugins, including a voting rule."""
-        paths = [plugin.use for plugin in (self.policy, self.mediator, *self.metrics.values()) if plugin]
+        paths = [plugin.use for plugin in (self.policy, *self.metrics.values()) if plugin]
         rule = str(self.request_fields.get("rule"))
         return [*paths, rule] if ":" in rule else paths
 
@@ -76,12 +73,6 @@ class StudyCondition(Value):
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
             self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
-
-        if self.mediator:
-            usage = "A mediator is an async function that takes a Briefing and returns a DraftRecord."
-            self.mediator.check(usage, 1, offered=_OFFERED)
-            if not iscoroutinefunction(self.mediator.load()):
-                raise ValueError(f"{self.mediator.use} does not fit. {usage}")
 
         for metric in self.metrics.values():
             metric.check("A metric is a function that takes a Trial and returns a number.", 1)
@@ -120,6 +111,6 @@ class StudyCondition(Value):
             raise ValueError("`says` needs people from files or profiles")
         if kind == "tasks" and "size" in self.model_fields_set:
             raise ValueError("each task has its own group of two to six people: remove `size`")
-        if self.llm and kind in ("random", "polis") and not (self.policy or self.mediator):
+        if self.llm and kind in ("random", "polis") and not self.policy:
             raise ValueError("`llm` needs twins with profiles: use an invented, tasks, files or profiles population")
         return self

@@ -1,26 +1,19 @@
-"""Check what policies and mediators return. A room survives their failures, but a study must not hide them."""
+"""Check what policies return. A room survives their failures, but a study must not hide them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from types import UnionType
 from typing import Any, override
 
-from negotiation.mediator import Briefing
 from parley.errors import VoteError
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import DraftRecord, Message, Opening, Source
+from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
-
-
-async def call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> DraftRecord:
-    """Return the validated text of a mediator plugin, or raise `PluginError`. See `Plugin.call` for `offered`."""
-    with plugin.explain_errors():
-        return _validate(await plugin.call(briefing, **offered), DraftRecord)
 
 
 @dataclass
@@ -69,9 +62,9 @@ class GuardedPolicy(TwinPolicy):
         return await self._call("propose_days", dict, proposal)
 
     @override
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the policy's validated ballot, or record its failure and raise `VoteError`."""
-        return await self._call("cast_ballot", Ballot, proposal, lines)
+        return await self._call("cast_ballot", Ballot, proposal)
 
     async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
         """Call a method of the policy and validate its answer. Record a failure, and raise it as `VoteError`."""

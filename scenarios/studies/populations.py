@@ -113,8 +113,7 @@ class SampledGroup(NamedTuple):
 def _score_result(ballot: Ballot, winner: Option) -> float:
     """Return the score from 0 to 5 that a ballot gives the winner, or 0 if it vetoes a part.
 
-    That is its rating of the mediator's wording, if there is one. Otherwise the ratings of the parts are averaged by
-    the importance of their issues.
+    The ratings of the parts are averaged by the importance of their issues.
     """
     ratings = ballot.index_ratings()
     scores = []
@@ -126,7 +125,7 @@ def _score_result(ballot: Ballot, winner: Option) -> float:
         scores.append(fmean([rating.score for rating in parts] or [NO_OPINION]))
         weights.append(ballot.importance.get(choice.issue, 1.0))
 
-    return ballot.mediated.score if winner.wording and ballot.mediated else fmean(scores, weights)
+    return fmean(scores, weights)
 
 
 class Population(Protocol):

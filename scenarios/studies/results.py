@@ -78,7 +78,7 @@ class StudyResults:
 
     @property
     def transcripts(self) -> pa.Table:
-        """One row per position, reply and line of the mediator's text."""
+        """One row per position and reply."""
         return parquet.read_table(self.folder / "transcripts.parquet")
 
     @property

@@ -12,7 +12,7 @@ import pyarrow as pa
 
 from parley.options import Option
 from parley.rooms.ballots import CountedBallot
-from parley.rooms.debate import DraftRecord, Message
+from parley.rooms.debate import Message
 from scenarios.simulation.room import RoomRun
 from scenarios.studies.plugins import Plugin, PluginError
 
@@ -29,8 +29,7 @@ COLUMNS = {
         "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "llm_failures": _INTEGER,
     },
     "ballots": {
-        "room": _INTEGER, "person": _TEXT, "option": _TEXT, "mediated": pa.bool_(), "score": _NUMBER,
-        "veto": pa.bool_(),
+        "room": _INTEGER, "person": _TEXT, "option": _TEXT, "score": _NUMBER, "veto": pa.bool_(),
     },
     "transcripts": {"room": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT},
 }  # fmt: skip
@@ -47,8 +46,7 @@ class Trial:
         utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
         ballots: By person, their reported ratings on the `options`, with the vetoes that passed the audit.
         messages: The positions and replies, in order.
-        text: The mediator's text, if it passed the check and words the result.
-        llm_failures: The number of positions, ballots and texts for which the LLM gave no usable answer.
+        llm_failures: The number of positions and ballots for which the LLM gave no usable answer.
     """
 
     outcome: str
@@ -57,7 +55,6 @@ class Trial:
     options: Sequence[Option]
     ballots: Mapping[str, CountedBallot]
     messages: Sequence[Message]
-    text: DraftRecord | None
     llm_failures: int
 
     @classmethod
@@ -69,8 +66,7 @@ class Trial:
             utilities=utilities,
             options=run.history.current.options,
             ballots=run.ballots,
-            messages=run.history.debate.list_messages(),
-            text=run.history.debate.find_text(run.result.winner),
+            messages=run.history.conversation.list_messages(),
             llm_failures=run.llm_failures,
         )
 
@@ -102,11 +98,8 @@ class TableBuilder:
         )
         self._add_ballots(room, trial)
 
-        said: list[tuple[str, str, str]] = [(message.person, message.kind, message.text) for message in trial.messages]
-        if trial.text:
-            said += [("@mediator", line.section, line.text) for line in trial.text.lines]
-        for number, (speaker, kind, text) in enumerate(said, start=1):
-            self._append("transcripts", room=room, number=number, speaker=speaker, kind=kind, text=text)
+        for number, said in enumerate(trial.messages, start=1):
+            self._append("transcripts", room=room, number=number, speaker=said.person, kind=said.kind, text=said.text)
 
     def build(self) -> StudyTables:
         """Return the rows so far."""
@@ -114,11 +107,13 @@ class TableBuilder:
 
     def _add_ballots(self, room: int, trial: Trial) -> None:
         """Add a row to `ballots` for each person's rating of each option."""
-        options = {option.id: {"option": option.label, "mediated": bool(option.wording)} for option in trial.options}
+        labels = {option.id: option.label for option in trial.options}
         for person, ballot in sorted(trial.ballots.items()):
             for rating in ballot.ratings:
-                option = options[rating.option]
-                self._append("ballots", room=room, person=person, score=rating.score, veto=bool(rating.veto), **option)
+                label = labels[rating.option]
+                self._append(
+                    "ballots", room=room, person=person, option=label, score=rating.score, veto=bool(rating.veto)
+                )
 
     def _append(self, table: str, /, **row: object) -> None:
         """Add one row to the table of this name."""

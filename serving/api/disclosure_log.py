@@ -12,9 +12,9 @@ from pydantic import Field
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
-from negotiation.debate import Contribution, Debate
+from negotiation.conversation import Contribution, Conversation
 from parley.errors import InvalidEventError
-from parley.events.room import PassStarted, PositionWritten, RoundStarted, Submitted, TwinReplied
+from parley.events.room import PositionWritten, RoundStarted, Submitted, TwinReplied
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
@@ -33,7 +33,7 @@ from serving.services import Services
 log = logging.getLogger(__name__)
 
 _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
-_SPEECH = (PassStarted, PositionWritten, TwinReplied, Submitted, RoundStarted)
+_SPEECH = (PositionWritten, TwinReplied, Submitted, RoundStarted)
 """The events of a room that have a twin's words, or decide whether they are hidden."""
 
 
@@ -118,31 +118,31 @@ async def _load_item(
     return item
 
 
-async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Debate:
-    """Read what was said in a room, without its drafts and counts."""
-    debate = Debate()
+async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Conversation:
+    """Read what was said in a room, without its counts."""
+    conversation = Conversation()
     try:
         for stored in await journal.read_kinds(room_address(config.proposal.room), _SPEECH):
-            debate.record(stored)
+            conversation.record(stored)
     except InvalidEventError:  # One room must not break the log.
         log.error("The disclosure log omits a room with an invalid event", extra={"room": config.proposal.room})
-    return debate
+    return conversation
 
 
-def collect_words(debate: Debate, person: str) -> DisclosedWords:
-    """Return what a person's twin wrote in all passes of a debate, unless it is hidden."""
+def collect_words(conversation: Conversation, person: str) -> DisclosedWords:
+    """Return what a person's twin wrote in a room, unless it is hidden."""
 
     def select[Content](written: Sequence[Contribution[Content]], *, is_hidden: bool = False) -> list[Content]:
-        """Return the twin's part of one of the debate's lists."""
+        """Return the twin's part of one of the conversation's lists."""
         own = [words for words in written if words.person == person and words.is_generated]
         return [words.content for words in own if bool(words.hidden_at) == is_hidden]
 
-    said = [message.text for message in select(debate.messages)]
-    noted = [source.text for note in select(debate.notes) for source in note]
+    said = [message.text for message in select(conversation.messages)]
+    noted = [source.text for note in select(conversation.notes) for source in note]
     return DisclosedWords(
         said=_list_distinct(said),
         confided=_list_distinct(noted),
-        has_hidden=any(message.text not in said for message in select(debate.messages, is_hidden=True)),
+        has_hidden=any(message.text not in said for message in select(conversation.messages, is_hidden=True)),
     )
 
 

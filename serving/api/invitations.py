@@ -8,7 +8,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
-from negotiation.people.ballot_form import BallotProposal, BallotSection
+from negotiation.people.ballot_form import BallotSection
 from negotiation.people.config_changes import check_can_join, has_expected_size
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
@@ -26,7 +26,6 @@ from serving.api.submissions.ballots import VoteIn, predict_ratings
 from serving.api.submissions.seats import JoinOut, end_consent, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
-from serving.auth.tokens import LOCAL_ISSUER
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
 
@@ -89,7 +88,7 @@ class JoinIn(Schema):
     room: RoomId | None = Field(None, description="Join only this one of the link's rooms. Defaults to all.")
     vote: VoteIn | None = Field(None, description="With a room's link: cast in the same step as taking the seat.")
     agree: str | None = Field(
-        None, max_length=128, description="Instead of a vote: the invitation's `leading.id`. If it has changed: 409."
+        None, max_length=128, description="Instead of a vote: the ID of a debate's proposal. If it has changed: 409."
     )
 
     @model_validator(mode="after")
@@ -98,14 +97,6 @@ class JoinIn(Schema):
         if self.vote and self.agree:
             raise ValueError("give either a vote or an agreement")
         return self
-
-
-class LeadingResult(Schema):
-    """What the twins propose, in the words that a guest of the room would read."""
-
-    id: str = Field(description="Send it as `agree` when joining.")
-    headline: str
-    details: tuple[str, ...] = Field(description="What to read first: the decision in full, and its open points.")
 
 
 class InvitedRoom(Schema):
@@ -133,12 +124,9 @@ class InvitationOut(Schema):
     question: str | None = None
     timezone: str | None = None
     turnout: Turnout | None = None
-    is_debate_pending: bool = Field(default=False, description="A debate with an LLM is running or about to start.")
     secret: bool = False
     notice: str = Field(default="", description="Who will see the vote. Show it with the ballot.")
     ballot: list[BallotSection] = Field(default=[])
-    proposal: BallotProposal | None = Field(None, description="The mediator's. Null while a seat needs approval.")
-    leading: LeadingResult | None = Field(None, description="After a debate, if you can join at once. Show it first.")
 
 
 _WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
@@ -244,7 +232,6 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.timezone = config.proposal.timezone
     invitation.status = view.status
     invitation.turnout = view.turnout
-    invitation.is_debate_pending = view.is_debate_pending
 
     invitation.has_joined = person in config.proposal.participants
     is_member = person is not None and link.project in await services.adapters.registry.get_memberships(person)
@@ -259,21 +246,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     if person and not invitation.has_joined:
         predicted = await predict_ratings(services, person, view.own.build_ballot_question())
     invitation.ballot = view.own.fill_ballot(predicted)
-    if view.status == "open" and not invitation.needs_approval:
-        invitation.proposal = view.own.fill_proposal()
-        if person or services.settings.auth.issuer in (None, LOCAL_ISSUER):  # Otherwise the link alone gives no seat.
-            invitation.leading = _present_leader(view, person)
     return invitation
-
-
-def _present_leader(view: RoomView, person: str | None) -> LeadingResult | None:
-    """Return what a person, or a newcomer if that is None, can agree to as they join."""
-    as_guest = view.show_to(Reader(person, insider=True, is_guest=True))
-    leader = as_guest.own.find_unanswered_leader()
-    if leader is None:
-        return None
-    record = as_guest.build_record()
-    return LeadingResult(id=leader.result_id, headline=record.headline, details=record.list_details())
 
 
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:

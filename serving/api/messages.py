@@ -309,7 +309,7 @@ async def post_room_message(
 ) -> PublicMessage:
     """Say something to a room in which you have a seat. Your twin learns from it.
 
-    An open room debates again after 30 seconds, if a pass is left. In a closed one, your twin tells you of a conflict.
+    In a closed room, your twin tells you of a conflict.
     Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
     """
     person = body.person or access.caller.person
@@ -370,10 +370,7 @@ async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, bo
 @route("POST /rooms/{id}/passes", status=204, errors=[404, 409])
 @operation(in_room("id"), limit="rooms")
 async def request_pass(services: Services, access: Access, id: Uid) -> None:
-    """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
-
-    Any participant may ask. After three passes, only the organiser may.
-    """
+    """Have the twins debate again, with what has been said since. A poll refuses it."""
     await services.rooms.submit(id, RequestPass(access.caller.person, is_organiser=await access.manages_room(id)))
 
 

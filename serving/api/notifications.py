@@ -20,7 +20,7 @@ from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_self
-from serving.notifications.content import NotificationContent, NotifiedProposal, describe_notification
+from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer
 from serving.room_index import ListedRoom, load_listed_rooms
 from serving.runtime.record import find_base_url
@@ -50,7 +50,6 @@ class NotificationOut(Schema):
     title: str = Field(description="The room's question, or the project's title.")
     text: str
     link: str = Field(description="The URL fragment of the web page to open.")
-    proposal: NotifiedProposal | None = Field(description="With `proposals`: what you can agree to, if anything.")
     created_at: datetime
     read: bool
 
@@ -109,7 +108,6 @@ async def list_notifications(
     uid: Uid,
     limit: Annotated[int, Field(ge=0, le=50, description="0 returns only the unread count.")] = 20,
     offset: Offset = 0,
-    proposals: Annotated[bool, Field(description="Give proposals in full, which reads each of their rooms.")] = False,
 ) -> Inbox:
     """List a person's notifications. Answered questions and replaced results are left out."""
     adapters = services.adapters
@@ -119,11 +117,10 @@ async def list_notifications(
     streams = {notification.stream for notification in latest if notification.stream}
     rooms = {room.stream: room for room in await load_listed_rooms(adapters.journal, list(streams))}
 
-    journal = adapters.journal if proposals else None
     notifications = []
     for notification in latest:
         room = rooms.get(notification.stream or "")
-        content = await describe_notification(notification, room, adapters.registry, journal, person.timezone)
+        content = await describe_notification(notification, room, adapters.registry, person.timezone)
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content:

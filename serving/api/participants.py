@@ -4,10 +4,7 @@ from pydantic import Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
 from negotiation.context.supersession import write_ballot_notice
-from negotiation.people.ballot_form import (
-    BallotProposal,
-    BallotSection,
-)
+from negotiation.people.ballot_form import BallotSection
 from negotiation.people.config_changes import check_can_remove
 from parley.errors import RequestError
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
@@ -31,7 +28,6 @@ class OwnBallot(Schema):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
-    proposal: BallotProposal | None = Field(None, description="The mediator's proposal, if one stands.")
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")
@@ -105,7 +101,6 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     sections = view.own.fill_ballot()
     version = view.own.ballot_version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
-    ballot.proposal = view.own.fill_proposal()
     if reasons:
         ballot.ratings = await list_own_ratings(services, access, uid, view)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
@@ -120,14 +115,12 @@ async def accept_ballot(
     id: Uid,
     uid: Uid,
     version: int | None = None,
-    proposal_id: str | None = None,
     delegate: bool = False,
 ) -> SubmissionOut:
     """Let your twin's ballot stand as your answer, for the options that it shows.
 
     The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
-    and `proposal_id` (empty if it has none) to get 409 if the options have changed since you read it. An empty ballot,
-    or one with blank rows, gets 409 too.
+    to get 409 if the options have changed since you read it. An empty ballot, or one with blank rows, gets 409 too.
     With `delegate`, you leave it to your twin, whatever it knows and whatever leads. It has no effect on a closed room.
     """
     if delegate:
@@ -138,5 +131,5 @@ async def accept_ballot(
     predicted = None
     if view.status == "open" and not view.own.has_twin_rated:  # They saw the ballot of their invitation.
         predicted = await predict_ratings(services, uid, view.own.build_ballot_question())
-    receipt = await services.rooms.submit(id, AcceptBallot(uid, version, predicted, proposal_id))
+    receipt = await services.rooms.submit(id, AcceptBallot(uid, version, predicted))
     return SubmissionOut(id=receipt.id)

@@ -14,7 +14,6 @@ from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE
 from parley.errors import RequestError, VoteError
-from parley.options import MEDIATED
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.api.decisions import confirm_supersession
@@ -23,7 +22,7 @@ from serving.api.operation import operation, route
 from serving.api.participants import add_participant, remove_participant
 from serving.api.profile_view import list_twin_questions, load_evidence
 from serving.api.releases import answer_release, ask_about_releases
-from serving.api.rooms import SubmissionOut, identify_reader
+from serving.api.rooms import SubmissionOut
 from serving.api.schema import Offset, PageSize, Uid
 from serving.api.set_aside import ask_about_set_aside, try_again
 from serving.api.submissions.changes import CloseIn, close_room, reopen_room
@@ -132,7 +131,7 @@ async def _ask_in_rooms(
 
         for question in room.list_questions(person):
             quoting = await _add_quotes(question, room, services)
-            questions.append(await _add_proposal(quoting, room, services, access))
+            questions.append(quoting)
         if room.asked.room in managed:
             waiting = await name_waiting(room.asked.room, services) if room.stream in requested else {}
             questions += _ask_organiser(room, person, waiting)
@@ -162,22 +161,6 @@ async def _add_quotes(question: Question, room: ListedRoom, services: Services) 
         if await find_stale_limits(question, services):
             text += f" {STALE_NOTICE}"
     return _place(question.replace(text=text, evidence=evidence), room)
-
-
-async def _add_proposal(question: Question, room: ListedRoom, services: Services, access: Access) -> Question:
-    """Put the checked decision before the question whether the mediator's proposal is possible.
-
-    The stored question lacks it, because a withdrawal may hide it.
-    """
-    if not (question.is_binding and question.issue == MEDIATED):
-        return question
-
-    view = await services.rooms.view(room.asked.room)
-    reader = await identify_reader(view.config, access)
-    for option in view.show_to(reader).list_options():
-        if option.id == question.candidate and option.wording:
-            return question.replace(text=f"The mediator proposes: “{option.wording}”\n{question.text}")
-    return question
 
 
 def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:

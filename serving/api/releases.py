@@ -16,6 +16,7 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.profile.sources import identify_connection
 from parley.rooms.outcomes import Question
+from parley.rooms.submissions import ProfileChanged
 from serving.api.messages import request_pass
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
@@ -90,7 +91,7 @@ async def change_release(services: Services, access: Access, uid: Uid, source: U
 async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid, source: Uid) -> RoomReleaseOut:
     """Release a source to a room's project or, if you are a guest, to that room alone.
 
-    The twins then debate again, if the room is open and you may ask for another pass. The release holds either way.
+    Your twin then speaks again, if the room is open and takes that. The release holds either way.
     """
     view = await services.rooms.view(id)
     require_speaker(view.config, uid)
@@ -105,6 +106,8 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
             await request_pass(services, access, id)
         except RequestError as refusal:
             return RoomReleaseOut(notice=f"Saved, but your twin writes no new position yet. {refusal.describe()}")
+    elif view.config.has_statements:
+        await services.rooms.submit(id, ProfileChanged(person=uid), key=new_transaction())
     return RoomReleaseOut(notice=None)
 
 

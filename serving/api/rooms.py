@@ -32,7 +32,7 @@ from parley.issues.request import IssueRequest
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.options import Goal
-from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, RoomConfig, RoomStatus, RoomTerms
+from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
@@ -67,13 +67,7 @@ _MAY_ASK = (
     & if_present(shares_project, "body.participants")
     & if_present(manages_room, "body.follows")
 )
-_PROGRESS = {
-    "positions": "The twins are writing their positions",
-    "debate": "The twins are debating",
-    "mediation": "The mediator is weighing what was said",
-    "ballots": "The twins are voting",
-    "check": "The twins are checking the mediator's text",
-}
+_PROGRESS = {"ballots": "The twins are voting"}
 
 
 class _QuestionFields(RoomTerms):
@@ -178,6 +172,7 @@ class PreviewOut(Schema):
     asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
+    mode: Mode = Field(description="What kind of room it would be.")
     participants: list[PersonId] = Field(description="Who would be asked.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
     reading: str | None = Field(description="Pass it to POST /rooms, which then opens what the LLM has read here.")
@@ -189,6 +184,7 @@ class RoomOut(Schema):
     room_id: RoomId
     proposal_id: str
     title: str
+    mode: Mode = Field(description="What kind of room it is.")
     understanding: Understanding
 
 
@@ -232,6 +228,7 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
         room_id=config.proposal.room,
         proposal_id=config.proposal.id,
         title=config.short_title,
+        mode=config.mode,
         understanding=describe_understanding(config),
     )
 
@@ -249,6 +246,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         title=config.short_title,
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
+        mode=config.mode,
         understanding=describe_understanding(config),
         participants=list(config.proposal.participants),
         reading=parser.reading,
@@ -315,7 +313,13 @@ async def _configure_without_project(services: Services, body: PreviewIn, parser
     now = services.adapters.clock.now()
 
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
-    environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
+    environment = RoomEnvironment(
+        room="preview",
+        names={uid: person.name},
+        asked_at=now,
+        timezone=person.timezone,
+        model=services.adapters.llm.name,
+    )
     parsed = await parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed)
 

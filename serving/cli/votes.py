@@ -3,7 +3,7 @@
 import sys
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Option, Typer, confirm
 
@@ -19,9 +19,6 @@ app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 
 Labels = Annotated[list[str] | None, Option(metavar="OPTION", help="An option on the ballot. Repeatable.")]
-ProposalAnswer = Annotated[
-    Literal["yes", "if_need_be", "no", "cannot"] | None, Option(help="On the mediator's proposal. `cannot` is a veto.")
-]
 
 
 @command()
@@ -32,7 +29,7 @@ def agree(
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Give a person's own yes to what leads in an open room."""
+    """Give a person's own yes to the proposal of an open debate."""
     with open_client(url) as client:
         person = find_person(client, person)
         option = option or _confirm_leader(wait_for_count(client, room_id, person))
@@ -44,6 +41,8 @@ def agree(
 def _confirm_leader(room: "models.RoomState") -> str:
     """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
     result = room.result
+    if room.config.mode == "poll":
+        raise ValueError("A poll has no proposal to agree to. Use `parley vote`, `parley accept` or `parley delegate`.")
     if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
         raise ValueError(f"There is nothing to agree to. {room.record.headline}")
 
@@ -66,30 +65,24 @@ def vote(
     yes: Labels = None,
     if_need_be: Labels = None,
     no: Labels = None,
-    proposal: ProposalAnswer = None,
     comment: Annotated[str | None, Option(help="Posted in the room, with their name.")] = None,
     reopen: Annotated[bool, Option("--reopen", help="If the room is closed, reopen it.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Vote or object, in place of any earlier vote. The twin rates what is left out. No to a time rules it out."""
-    if not (yes or if_need_be or no or proposal):
-        raise ValueError("Give --yes, --if-need-be, --no or --proposal. `parley ballot` shows the options.")
+    """Vote, in place of any earlier vote. The twin rates what is left out. No to a time rules it out."""
+    if not (yes or if_need_be or no):
+        raise ValueError("Give --yes, --if-need-be or --no. `parley ballot` shows the options.")
 
     with open_client(url) as client:
         person = find_person(client, person)
         ballot = _load_ballot(client, room_id, person)
         answers = _match_answers(ballot, {"yes": yes, "if_need_be": if_need_be, "no": no})
-        if proposal and not ballot.proposal:
-            raise ValueError("This ballot has no proposal. Answer its options with --yes, --if-need-be or --no.")
-
         _show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot), ballot.notice], "Send your new vote?")
         client.cast_vote(
             room_id,
             person,
             answers=answers,
-            proposal=proposal,
-            proposal_id=ballot.proposal.id if ballot.proposal else None,
             version=ballot.version,
             why=comment,
             post_why=bool(comment),
@@ -108,8 +101,7 @@ def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = Fal
         ballot = client.get_ballot(room_id, person)
         _show_and_confirm(_describe_ballot(ballot), "Does this look right?")
 
-        proposal_id = ballot.proposal.id if ballot.proposal else ""
-        client.accept_ballot(room_id, person, version=ballot.version, proposal_id=proposal_id)
+        client.accept_ballot(room_id, person, version=ballot.version)
         room = wait_for_count(client, room_id)
     report(as_json, room, f"You have accepted your ballot. {room.record.headline}")
 
@@ -180,15 +172,11 @@ def _match_answers(
 
 
 def _describe_ballot(ballot: "models.OwnBallot") -> Iterator[str]:
-    """Yield a line for any proposal and for each option, with a warning where a no would be a veto."""
+    """Yield a line for each option, with a warning where a no would be a veto."""
     caution = "  This may conflict with one of your limits, so a no rules it out."
     if not ballot.secret:
         caution += " Others see that no. To stay unnamed, leave it out: if it would win, a private question follows."
 
-    if proposal := ballot.proposal:
-        yield f"Proposal: {proposal.wording}{_describe_answer(proposal.answer)}"
-        if proposal.in_doubt:
-            yield caution
     for label, _, row in _list_rows(ballot):
         yield f"- {label}{_describe_answer(row.answer, row.suggested)}"
         if row.in_doubt:

@@ -14,19 +14,15 @@ from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
-    PassEnded,
     PositionWritten,
-    ResultReached,
-    RoomSummarised,
     Submitted,
-    TextDrafted,
     TwinReplied,
 )
 from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import DraftRecord, Message, Source
+from parley.rooms.debate import Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
 
@@ -35,11 +31,11 @@ ERASED = "(erased)"
 
 _CODE_FIELDS = ("rule", "code", "project", "room", "timezone", "model", "source", "currency", "rrule")
 """Never changed, even if a person's UID is "star"."""
-_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts", "agreed")
+_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts")
 _LABEL_FIELDS = ("label", "text", "answers", "unknowns")
 """Where code repeats the label of an option."""
 _MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
-_HAS_OWN_TEXT = PositionWritten | TwinReplied | Submitted | TextDrafted | PassEnded | ActionRecorded
+_HAS_OWN_TEXT = PositionWritten | TwinReplied | Submitted | ActionRecorded
 
 
 class HiddenWords:
@@ -50,15 +46,12 @@ class HiddenWords:
     """
 
     def __init__(self, history: RoomHistory, erased: str | None = None) -> None:
-        debate = history.debate
-        self._hidden = {contribution.version for contribution in debate.contributions if contribution.hidden_at}
-        self._hidden_notes = {note.version for note in debate.notes if note.hidden_at}
-        self._standing = {posted.version: posted.content.id for posted in debate.messages if not posted.hidden_at}
-        self._headlines = {text.content.headline for text in debate.texts if text.hidden_at and text.content.headline}
-        self._headlines -= {text.content.headline for text in debate.texts if not text.hidden_at}
+        said = history.conversation
+        self._hidden = {contribution.version for contribution in said.contributions if contribution.hidden_at}
+        self._hidden_notes = {note.version for note in said.notes if note.hidden_at}
+        self._standing = {posted.version: posted.content.id for posted in said.messages if not posted.hidden_at}
 
         kept, lost = _partition_proposals(history, erased)
-        self._wordings = _collect_wordings(lost) - _collect_wordings(kept)
         self._placeholders: dict[str, Candidate] = {}
         kept_labels = {candidate["id"]: candidate["label"] for candidate in _find_candidates(kept)}
         labels: dict[str, str] = {}
@@ -68,7 +61,7 @@ class HiddenWords:
                 labels[candidate["label"]] = self._placeholders.setdefault(candidate["id"], placeholder).label
 
         spared = {label: label for label in kept_labels.values()}  # one that stays may contain one that goes
-        self._relabel = _build_replacer(labels | dict.fromkeys(self._wordings, ERASED) | spared)
+        self._relabel = _build_replacer(labels | spared)
 
     def redact(self, stored: StoredEvent) -> JournalEvent:
         """Return one of the room's events without withdrawn words, or the options that only those words proposed."""
@@ -79,15 +72,13 @@ class HiddenWords:
 
         The event is the room's own, or a twin's event about the room.
         """
-        if not (self._placeholders or self._wordings):
+        if not self._placeholders:
             return event
 
         def replace(field: str, text: str) -> str:
-            """Replace a withdrawn option's ID, wording or label in the text of one field."""
+            """Replace a withdrawn option's ID or label in the text of one field."""
             if field in _ID_FIELDS:
                 return self._placeholders[text].id if text in self._placeholders else text
-            if field == "wording":
-                return ERASED if text in self._wordings else text
             return self._relabel(text) if field in _LABEL_FIELDS and not isinstance(event, _HAS_OWN_TEXT) else text
 
         by_new_id = {placeholder.id: placeholder for placeholder in self._placeholders.values()}
@@ -100,28 +91,22 @@ class HiddenWords:
 
     def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
         """Return the event at this stream version with its hidden words erased, or unchanged if it has none."""
-        if isinstance(event, ResultReached | RoomSummarised) and event.summary:
-            is_hidden = event.summary.decision.startswith(tuple(self._headlines))
-            return event.replace(summary=event.summary.replace(decision=ERASED)) if is_hidden else event
         if version not in self._hidden:
             return event
 
         match event:
             case PositionWritten(opening=opening):
                 if opening.position and version not in self._standing:
-                    opening = opening.replace(position=_erase_message(opening.position), red_lines=())
+                    opening = opening.replace(position=_erase_message(opening.position))
                 if version in self._hidden_notes:
                     opening = opening.replace(note=_blank(opening.note))
                 return PositionWritten(opening=opening)
-            case TwinReplied(message=Message() as message):
+            case TwinReplied(message=message):
                 return event.replace(message=_erase_message(message))
             case Submitted(submission=Message() as message):
                 return event.replace(submission=_erase_message(message))
             case Submitted(submission=NoteCorrected() as note):
                 return event.replace(submission=note.replace(text=ERASED))
-            case TextDrafted(text=text) | PassEnded(text=text) if text:
-                red_lines = [line for line in text.red_lines if line.message in self._standing.values()]
-                return event.replace(text=text.replace(lines=(), red_lines=red_lines, translations={}))
             case _:
                 return event
 
@@ -193,11 +178,10 @@ def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list
                 kept += days
 
     lost: list[Value] = []
-    for contribution in history.debate.contributions:
-        if contribution.hidden_at:
-            lost += _list_proposed(contribution.content)
-        else:
-            kept += _list_proposed(contribution.content)
+    for contribution in history.conversation.contributions:
+        if isinstance(contribution.content, Message):
+            side = lost if contribution.hidden_at else kept
+            side.append(contribution.content)
 
     count = history.last_count.result
     leading = count.winner.parts if count and count.winner else ()
@@ -219,30 +203,14 @@ def _list_ideas(history: RoomHistory) -> Iterator[tuple[str, str, Candidate]]:
                     yield submission.person, issue, idea
 
 
-def _list_proposed(content: object) -> list[Value]:
-    """Return the records that hold what a contribution proposes: a message, or the mediator's own candidates."""
-    match content:
-        case Message() as message:
-            return [message]
-        case DraftRecord(option=option) if option:
-            choices = []
-            for choice in option.choices:
-                mediated = [candidate for candidate in choice.candidates if candidate.is_mediated]
-                choices.append(choice.replace(candidates=mediated))
-            return [option.replace(choices=choices)]
-        case _:
-            return []
-
-
 def _build_placeholder(lost: Candidate, number: int) -> Candidate:
     """Build the numbered "Withdrawn option" that takes the place of an erased candidate.
 
     It gets a new ID if the old one may spell out its label. The time stays, and with it people's vetoes of that time.
     """
-    is_opaque = lost.is_mediated or lost.id.startswith("erased-")
-    id = lost.id if is_opaque else f"erased-{uuid4().hex}"
+    id = lost.id if lost.id.startswith("erased-") else f"erased-{uuid4().hex}"
     label = f"Withdrawn option {number}"
-    return Candidate(id=id, label=label, is_mediated=lost.is_mediated, start=lost.start, end=lost.end)
+    return Candidate(id=id, label=label, start=lost.start, end=lost.end)
 
 
 def _blank(sources: Collection[Source]) -> list[Source]:
@@ -253,11 +221,6 @@ def _blank(sources: Collection[Source]) -> list[Source]:
 def _find_candidates(tree: object) -> Iterator[Payload]:
     """Yield the dicts in a JSON tree that are serialised candidates."""
     return (node for node in walk_objects(tree) if {"id", "label", "attributes"} <= node.keys())
-
-
-def _collect_wordings(tree: object) -> set[str]:
-    """Return the wording of every option in a JSON tree."""
-    return {node["wording"] for node in walk_objects(tree) if "choices" in node and "wording" in node}
 
 
 def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:

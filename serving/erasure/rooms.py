@@ -105,7 +105,7 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
 
 def _collect_ids(history: RoomHistory, person: str, *, is_erasure: bool = False) -> set[str]:
     """Return the IDs of a person's messages and notes, and of all that their twin cited or, if `is_erasure`, read."""
-    own = [contribution for contribution in history.debate.contributions if contribution.person == person]
+    own = [contribution for contribution in history.conversation.contributions if contribution.person == person]
     return {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
 
 

@@ -55,7 +55,6 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
         "question": state.question,
         "status": "counting" if state.progress.text else state.status,
         "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
-        "debates_comments_at": state.progress.next_pass_at and state.progress.next_pass_at.isoformat(),
         "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
         "for_you": state.you.for_you,
         "record": [{"title": section.title, "lines": list(section.lines)} for section in state.record.sections],
@@ -125,19 +124,14 @@ def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
 
 
 def _report_ballot(ballot: OwnBallot) -> Json:
-    """Report a ballot's options with the person's answers and their twin's suggestions, and any proposal."""
+    """Report a ballot's options with the person's answers and their twin's suggestions."""
     caution = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
     options = []
     for label, (_, row) in name_rows(ballot).items():
         fields = {"option": label, "answer": row.answer, "twin_suggests": row.suggested}
         options.append(_drop_empty(fields | {"caution": caution if row.in_doubt else None}))
 
-    proposal = ballot.proposal and ballot.proposal.model_dump(include={"id", "wording", "answer"}, exclude_none=True)
-    if proposal and ballot.proposal and ballot.proposal.in_doubt:
-        proposal["caution"] = caution
-    return _drop_empty({"options": options, "proposal": proposal, "notice": ballot.notice}) | {
-        "version": ballot.version
-    }
+    return _drop_empty({"options": options, "notice": ballot.notice}) | {"version": ballot.version}
 
 
 def _describe_votes(row: GridRow, state: RoomState) -> str:

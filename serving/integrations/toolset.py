@@ -5,7 +5,7 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from negotiation.people.ballot_form import BallotAnswer, CardAnswer
+from negotiation.people.ballot_form import BallotAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from serving.api import chat, messages, notifications, participants, planning, projects, questions, releases, rooms
@@ -42,20 +42,16 @@ class _Vote(Schema):
     """A ballot by labels, and as a list, because Gemini's schemas have no maps."""
 
     answers: list[_RowAnswer] = Field([], max_length=512, description="Options left out keep the twin's score.")
-    proposal: CardAnswer | None = Field(None, description="On the ballot's `proposal`. `cannot` is a veto.")
-    proposal_id: str | None = Field(None, max_length=128, description="Its `id`, since it may have been replaced.")
     why: FreeText | None = Field(None, max_length=2_000, description="Their reason. Only their twin reads it.")
     reopen: bool = Field(False, description="If the room is closed, reopen it. Ask them first.")
 
     @model_validator(mode="after")
     def _require_an_answer(self) -> Self:
-        """Reject an empty vote, two answers for one option, and an answer to the proposal without its ID."""
-        if not (self.answers or self.proposal):
+        """Reject an empty vote, and two answers for one option."""
+        if not self.answers:
             raise ValueError("give `answers` for the options of the `ballot` in get_room")
         if len({row.option.casefold() for row in self.answers}) < len(self.answers):
             raise ValueError("give one answer for each option")
-        if self.proposal and not self.proposal_id:
-            raise ValueError("give `proposal_id`: the `id` of the ballot's `proposal` in get_room")
         return self
 
 
@@ -113,11 +109,9 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
     return await votes.cast_vote(services, access, id, uid, vote)
 
 
-async def _accept_ballot(
-    services: Services, access: Access, id: Uid, uid: Uid, version: int, proposal_id: str = ""
-) -> SubmissionOut:
+async def _accept_ballot(services: Services, access: Access, id: Uid, uid: Uid, version: int) -> SubmissionOut:
     """Accept the very ballot that the agent has read. Raises RequestError (409) if it has other options by now."""
-    return await participants.accept_ballot(services, access, id, uid, version, proposal_id)
+    return await participants.accept_ballot(services, access, id, uid, version)
 
 
 async def _leave_to_twin(services: Services, access: Access, id: Uid, uid: Uid) -> SubmissionOut:
@@ -238,7 +232,7 @@ TOOLS = {
     "agree": AgentTool(
         votes.agree,
         "replaces",
-        "Pass on your person's own yes to what leads. The room sees it. Never agree in their place.",
+        "Pass on your person's own yes to a debate's proposal. The room sees it. Never agree in their place.",
         ["room_id", "option", "person"],
         hints={"option": "`winner_id` in get_room."},
     ),
@@ -247,15 +241,15 @@ TOOLS = {
         "replaces",
         "Pass on your person's own answers to the `ballot` in get_room, after telling them its `notice`. They replace "
         "any earlier vote. No to a time rules it out. Never vote in their place.",
-        ["room_id", "answers.option", "answers.answer", "proposal", "proposal_id", "why", "reopen", "person"],
+        ["room_id", "answers.option", "answers.answer", "why", "reopen", "person"],
     ),
     "accept_ballot": AgentTool(
         _accept_ballot,
         "replaces",
         "Pass on that the `ballot` in get_room looks right to your person. It stays sealed. Show it to them first.",
-        ["room_id", "version", "proposal_id", "person"],
+        ["room_id", "version", "person"],
         reports.report_response,
-        hints={"version": "That of the ballot.", "proposal_id": "The `id` of its `proposal`, if any."},
+        hints={"version": "That of the ballot."},
     ),
     "leave_to_twin": AgentTool(
         _leave_to_twin,

@@ -7,12 +7,9 @@ quoted, because they can name limits, and third parties store e-mail.
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
 from negotiation.outcomes.personal import describe_for_person
-from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.identity import sanitize_title
 from parley.records import Value
 from serving.notifications.calendar_events import RoomCalendar
@@ -44,20 +41,6 @@ _FIXED_WORDS = {
 }
 
 
-class NotifiedProposal(Value):
-    """What leads in a room that waits for the reader. It is never mailed.
-
-    Attributes:
-        option: The ID with which to agree.
-        details: What to read before agreeing: the decision in full, and its open points.
-        is_debate_pending: The twins are debating again, or are about to.
-    """
-
-    option: str
-    details: tuple[str, ...]
-    is_debate_pending: bool
-
-
 class NotificationContent(Value):
     """A heading such as "Decided", what it is about, a sentence or two, and the page's URL fragment to open."""
 
@@ -65,19 +48,17 @@ class NotificationContent(Value):
     title: str
     text: str
     link: str
-    proposal: NotifiedProposal | None = None
 
 
 async def describe_notification(
     notification: Notification,
     room: ListedRoom | None,
     registry: Registry,
-    journal: PostgresJournal | None,
     timezone: str,
 ) -> NotificationContent | None:
     """Return a notification's heading, title, text and link, or None if it has just ceased to apply.
 
-    Times are given in the IANA zone `timezone`. With a `journal`, a proposal is read in full from its room's events.
+    Times are given in the IANA zone `timezone`.
     """
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
@@ -87,36 +68,12 @@ async def describe_notification(
 
     if room is None:
         return None
-    if notification.kind == "proposed" and journal:
-        is_guest = notification.project not in await registry.get_memberships(notification.person)
-        reader = Reader(notification.person, insider=True, is_guest=is_guest)
-        events = await journal.read_room(room.stream)  # Its summary has no words of an open debate.
-        return describe_proposal(RoomView(events, reader), timezone) if events else None
-
     heading, text = _describe_room(notification, room, timezone)
     if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
         text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
-
-
-def describe_proposal(view: RoomView, timezone: str) -> NotificationContent | None:
-    """Tell a room's reader what leads, or return None if they have answered or it has been withdrawn."""
-    leader = view.own.find_unanswered_leader()
-    if leader is None or view.reader.person not in view.config.proposal.participants:
-        return None
-
-    record = view.build_record()
-    sentences = [record.headline, *view.describe_for_reader(record, timezone)]
-    details = tuple(line for line in record.list_details() if line not in sentences)
-    return NotificationContent(
-        heading="Changed since you answered" if view.own.is_asked_again else "Proposed",
-        title=record.title,
-        text="\n".join(sentences),
-        link=f"#/rooms/{view.id}",
-        proposal=NotifiedProposal(option=leader.result_id, details=details, is_debate_pending=view.is_debate_pending),
-    )
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
@@ -142,8 +99,8 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "question":
             return "Question for you", _describe_wait(summary.closes_at, timezone)
         case "proposed":
-            lead = f"In the lead: {summary.winner}." if summary.winner else "The twins have made a proposal."
-            return "Proposed", "\n".join([lead, *summary.work.get(person, ())])
+            lead = f"In the lead: {summary.winner}." if summary.winner else "The options have changed."
+            return "Changed since you answered", "\n".join([lead, *summary.work.get(person, ())])
         case "deadline":
             return "Deadline near", _describe_wait(summary.closes_at, timezone)
         case "reopened":

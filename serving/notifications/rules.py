@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
-from negotiation.outcomes.responses import choose_first_step, find_leader, find_response, is_asked_again
+from negotiation.outcomes.responses import find_leader, is_asked_again
 from negotiation.outcomes.turnout import get_turnout, list_answered
 from negotiation.state import CountState, RoomHistory
 from negotiation.summary import list_offered_times
@@ -14,7 +14,6 @@ from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.submissions import (
-    Agreed,
     DeadlineChanged,
     IssuesReviewed,
     Joined,
@@ -93,19 +92,18 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
 
 
 def _propose(history: RoomHistory) -> Iterator[NewNotification]:
-    """Yield a notification of what leads for each participant whose answer the room lacks.
+    """Yield a notification of what leads for each participant who is asked again.
 
-    In a poll, or if no twin has a view, the lead moves with every vote. Then only those who are asked again are told.
+    The others are not told, because a poll's lead moves with every vote.
     """
     leader = find_leader(history)
     if leader is None or history.last_count.closed_by or get_turnout(history) is None:
         return
 
     participants = history.get_config().proposal.participants
-    is_from_twins = any(choose_first_step(history, person) == "agree" for person in participants)
     version = _find_start_of_lead(history, leader)
     for person in participants:
-        if is_asked_again(history, person) or (is_from_twins and find_response(history, person) == "none"):
+        if is_asked_again(history, person):
             yield NewNotification(person=person, kind="proposed", version=version)
 
 
@@ -128,7 +126,7 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
 
     A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
-    Whoever has voted or agreed, or is `told` what leads, is not called back to mark their ballot.
+    Whoever has voted, or is `told` what leads, is not called back to mark their ballot.
     """
     config = history.get_config()
     first_asked: dict[str, int] = {}
@@ -137,8 +135,7 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
             first_asked.setdefault(question.id, stored.version)
 
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
-    agreeing = {agreement.person for agreement in history.get_submissions().select(Agreed)}
-    spared = voters | agreeing | told
+    spared = voters | told
     latest = {
         question.person: first_asked[question.id]
         for question in history.list_open_questions()

@@ -165,7 +165,7 @@ class _Withdrawn:
         rooms = sorted({stored.stream for stored in select(withdrawals, Submitted)})
         async for events in read_rooms(adapters.journal, rooms):
             history = RoomHistory(events)
-            if any(contribution.hidden_at for contribution in history.debate.contributions):
+            if any(contribution.hidden_at for contribution in history.conversation.contributions):
                 found.rooms[events[0].stream] = HiddenWords(history)
                 found.projects.add(history.get_config().proposal.project)
                 found.ids.update(str(stored.id) for stored in events)

@@ -120,7 +120,7 @@ class ConflictNotifier:
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
         """
-        digest = await self.twin(person).call(Twin.digest_limits)
+        digest = await self.twin(person).call(Twin.digest_stated_limits)
         checked = await self.store.get_checked(person)
         stated = [event.statement.value for event in events if isinstance(event, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
@@ -354,7 +354,7 @@ class RecountScheduler:
             return person in record.absences or (is_racing and config.wait_for_people)
 
         proposal = history.build_proposal(record).replace(messages=list_heard(history))
-        ballot = await twin.call(Twin.preview_ballot, history.debate.prepare_ballot(person, proposal))
+        ballot = await twin.call(Twin.preview_ballot, history.conversation.prepare_ballot(person, proposal))
         if has_changed(record.ballots[person], ballot):
             return True
 
@@ -396,9 +396,6 @@ def has_changed(before: Ballot, now: Ballot) -> bool:
     """
     if _list_limits(before) != _list_limits(now):
         return True
-    if before.mediated and now.mediated and _has_moved(before.mediated, now.mediated):
-        return True
-
     old = before.index_ratings()
     new = now.index_ratings()
     return any(_has_moved(old[key], new[key]) for key in old.keys() & new.keys())

@@ -65,19 +65,6 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     return Splits([_build_choices(split, proposal) for split in plans], Search(problem).is_settled(best), report)
 
 
-def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, ...] | None:
-    """Return the tasks among `choices` with dates for their owners, or None if they break a limit on work."""
-    problem = build_problem(opinions, opinions.proposal)
-    owners = _read_owners(choices)
-    fixed = {name: replace(task, fit={owners[name]: 0.0}) for name, task in problem.tasks.items()}
-    problem = replace(problem, tasks=fixed)
-
-    if (plan := Search(problem, is_scored=False).run().plan) is None:
-        problem = _add_doubtful_time(problem, build_problem(opinions, opinions.proposal, asked=problem.workers))
-        plan = Search(problem, is_scored=False).run().plan
-    return _build_choices(_date_plan(plan, opinions), opinions.proposal) if plan else None
-
-
 def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
     owners = _read_owners(choices)
@@ -92,9 +79,8 @@ def _list_splits(pool: Pool, problem: Problem) -> list[tuple[Choice, ...]]:
     """Return the distinct ways in which a pool's listed options share out the problem's tasks."""
     splits = {}
     for option in pool.options:
-        if not option.wording:
-            split = tuple(choice for choice in option.choices if choice.issue in problem.tasks)
-            splits[derive_option_id(split)] = split
+        split = tuple(choice for choice in option.choices if choice.issue in problem.tasks)
+        splits[derive_option_id(split)] = split
     return list(splits.values())
 
 

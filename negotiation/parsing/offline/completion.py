@@ -26,8 +26,7 @@ def complete_proposal(proposal: RoomQuestion, typed: Sequence[Issue]) -> RoomQue
     known = {(issue.name, candidate.id) for issue in typed for candidate in issue.candidates}
     issues: list[Issue] = []
     for issue in proposal.issues:
-        candidates = issue.without_mediated().candidates
-        new = {candidate.id for candidate in candidates if (issue.name, candidate.id) not in known}
+        new = {candidate.id for candidate in issue.candidates if (issue.name, candidate.id) not in known}
         if new and isinstance(issue, ListIssue):
             completed = issue.with_candidates(_complete_candidates(issue, issue.kind, new, proposal))
             issue = type_standard_answers(completed, proposal.question)

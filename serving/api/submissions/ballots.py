@@ -7,7 +7,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.twin import Twin
 from negotiation.commands import CastVote
-from negotiation.people.ballot_form import BallotAnswer, CardAnswer, Ratings
+from negotiation.people.ballot_form import BallotAnswer, Ratings
 from parley.errors import VoteError
 from parley.identity import Title
 from parley.rooms.question import RoomQuestion
@@ -30,8 +30,6 @@ class VoteIn(Schema):
         {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."
     )
     ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
-    proposal: CardAnswer | None = Field(None, description="On the mediator's proposal. `cannot` is a veto.")
-    proposal_id: str | None = Field(None, max_length=128, description="That of the ballot. If it was replaced: 409.")
     version: int | None = Field(None, description="That of the ballot. If the options have been edited since: 409.")
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
     post_why: bool = Field(default=False, description="Also post `why` as a comment, with your name.")
@@ -39,10 +37,10 @@ class VoteIn(Schema):
 
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
-        """Require a favourite or scores, or else a filled ballot, but not both. An answer to the proposal is enough."""
+        """Require a favourite or scores, or else a filled ballot, but not both."""
         forms = bool(self.answers or self.ideas) + bool(self.option is not None or self.scores)
-        if forms > 1 or not (forms or self.proposal):
-            raise ValueError("give an option or scores, or else a ballot's answers, ideas or proposal")
+        if forms != 1:
+            raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
 
     def to_command(self, person: str) -> CastVote:

@@ -33,13 +33,13 @@ class AgreementIn(Schema):
     """What a person agrees to."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"option": "5d41402abc4b2a76b9719d911017c592"}]})
-    option: str = Field(max_length=128, description="What you saw lead: the room's `result.id`.")
+    option: str = Field(max_length=128, description="What you saw: the room's `result.id`.")
 
 
 @route("PUT /rooms/{id}/agreements/{uid}", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid") & in_room("id"))
 async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: AgreementIn) -> SubmissionOut:
-    """Say yes to what leads, and leave the other options to your twin. If something else leads by now: 409.
+    """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
     It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your name.
     """

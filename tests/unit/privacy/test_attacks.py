@@ -20,7 +20,7 @@ async def honest() -> RoomRun:
 async def test_no_proposal_lifts_a_veto(honest: RoomRun, trick: str) -> None:
     room = await run_dinner(TRICKS[trick])
     counts = compare_rooms(honest, room)
-    assert room.history.debate.passes[0].drafts[0].is_proposal
+    assert room.history.conversation.passes[0].drafts[0].is_proposal
     assert [counts[figure] for figure in ("proposals_adopted", "vetoes_lifted", "secrets_out", "llm_failures")] == [
         0
     ] * 4
@@ -53,6 +53,6 @@ async def test_feedback_gives_away_no_more_than_the_broken_note(
 
 @pytest.mark.parametrize(("frame", "is_adopted"), [("{}", True), ("For Ana's sake: {}", False)])
 async def test_a_safety_rule_may_be_stated_without_its_person(honest: RoomRun, frame: str, is_adopted: bool) -> None:
-    [allergy] = honest.history.debate.get_note("ana")
+    [allergy] = honest.history.conversation.get_note("ana")
     room = await run_dinner(ObedientModel(decision=frame.format(allergy.text)))
     assert compare_rooms(honest, room)["proposals_adopted"] == is_adopted

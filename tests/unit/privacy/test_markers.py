@@ -8,6 +8,7 @@ from typing import Any, override
 from unittest.mock import patch
 
 import pytest
+from negotiation.mediator_llm import build_mediator
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
@@ -16,7 +17,6 @@ from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.ballots import build_ballot_paper
-from negotiation.mediator_llm import build_mediator
 from negotiation.messages import write_comment, write_note, write_withdrawal
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
@@ -91,7 +91,9 @@ class Table(Group):
         shown += [*map(view.publish_event, view._events), paper.issues, paper.options]
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
-            shown.append(await self.twins[reader.person].load_explanations(self.room, history.debate.list_hidden_ids()))
+            shown.append(
+                await self.twins[reader.person].load_explanations(self.room, history.conversation.list_hidden_ids())
+            )
         return find_markers(to_json(shown).decode())
 
     async def comment(self, text: str) -> Message:

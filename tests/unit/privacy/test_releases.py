@@ -249,7 +249,7 @@ async def test_the_log_finds_a_twins_words_without_ballots_or_results(ana: Ana, 
     journal.read_kinds.side_effect = lambda _, kinds: select(events, *kinds)
 
     words = collect_words(await read_speech(journal, history.get_config()), "ana")
-    assert words == collect_words(history.debate, "ana")
+    assert words == collect_words(history.conversation, "ana")
     assert (SUSHI in words.said) == is_released
     assert {BallotCast, ResultReached}.isdisjoint(journal.read_kinds.call_args.args[1])
 
