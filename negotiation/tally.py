@@ -21,9 +21,9 @@ from negotiation.outcomes.attendance import (
 from negotiation.outcomes.turnout import count_turnout
 from negotiation.outcomes.unknowns import (
     collect_impossible,
+    collect_unknown_owners,
     find_unknowns,
     level_unknowns,
-    list_unknown_owners,
     turn_against,
 )
 from negotiation.outcomes.winner import Ending, TallyInput, find_winner, list_silent
@@ -245,7 +245,7 @@ class _Teller:
             rival = find_winner(worst_case).winner
             if rival is None or rival.id != winner.id:
                 return set(unknowns)
-        return set(list_unknown_owners(winner, unknowns, opinions))
+        return collect_unknown_owners(winner, opinions)
 
     def _list_awaited(self, opinions: Opinions) -> set[str]:
         """Return who answered before an idea was added on which their rating is unknown. The room waits for them.

@@ -5,7 +5,6 @@ from collections.abc import Collection, Mapping
 from negotiation.options.opinions import Opinions, Target, judge_candidate
 from negotiation.people.own_vote import OwnVote
 from parley.options import NO_OPINION, Option
-from parley.profile.estimates import MIN_CLEAR_CONFIDENCE
 from parley.rooms.ballots import Ballot, IssueRatings, Rating
 from parley.rooms.submissions import MAX_SCORE
 
@@ -47,8 +46,8 @@ def find_unknowns(
 
 
 def _is_faint(rating: Rating) -> bool:
-    """Return whether a twin has inferred a rating from little evidence."""
-    return rating.basis == "inferred" and rating.confidence < MIN_CLEAR_CONFIDENCE
+    """Return whether a twin has inferred a rating that leans less than a point either way."""
+    return rating.basis == "inferred" and abs(rating.score - NO_OPINION) < 1
 
 
 def collect_impossible(opinions: Opinions) -> set[Target]:
@@ -61,13 +60,13 @@ def collect_impossible(opinions: Opinions) -> set[Target]:
     return impossible
 
 
-def list_unknown_owners(winner: Option, unknowns: Unknowns, opinions: Opinions) -> list[str]:
-    """Return who gets a task although their rating of it is unknown. Their no would rule the split out."""
-    owners = []
-    for person, targets in unknowns.items():
-        own_tasks = {(task.name, person) for task in opinions.proposal.tasks} & winner.parts
-        if not own_tasks.isdisjoint(targets):
-            owners.append(person)
+def collect_unknown_owners(winner: Option, opinions: Opinions) -> set[str]:
+    """Return who gets a task that another person could have got, although their rating of it is unknown."""
+    owners = set()
+    for issue, owner in opinions.proposal.list_parts(winner):
+        is_shared_out = issue.subject_kind == "task" and len(issue.candidates) > 1
+        if is_shared_out and opinions.get_rating(owner.id, issue.name, owner.id).is_unknown:
+            owners.add(owner.id)
     return owners
 
 

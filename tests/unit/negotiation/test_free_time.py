@@ -115,10 +115,10 @@ def test_an_exception_to_a_routine_frees_meetings_and_work(
         assert (meeting.status, hours) == (("free", 8) if day in free_days else ("busy", 0))
 
 
-async def test_tasks_fill_their_period_around_a_tight_due_date() -> None:
+async def test_tasks_start_as_early_as_they_can_after_a_tight_due_date() -> None:
     tasks = task("a", 8, "ana", due=MONDAY), task("b", 4, "ana"), task("c", 4, "ben", after=["b"])
     state = await plan(await Group.create(ana="", ben=""), *tasks, period=WEEK.replace(end=date(2030, 1, 29)))
-    assert list_rows(state) == [("a", "ana", 7, 7), ("b", "ana", 8, 17), ("c", "ben", 18, 29)]
+    assert list_rows(state) == [("a", "ana", 7, 7), ("b", "ana", 8, 8), ("c", "ben", 9, 9)]
 
 
 @pytest.mark.parametrize(("hours", "last_day", "is_asked"), [(32, 10, False), (40, 11, True)])
@@ -130,7 +130,7 @@ async def test_doubtful_time_is_used_last_and_brings_one_question(hours: int, la
     room = await group.decide(question="Who does what?", issues=tasks, period=WEEK)
     state = await group.read(room, "ben")
     history = await group.get_history(room)
-    assert sorted(list_rows(state)) == [("backend", "ana", 7, last_day), ("logo", "ben", 7, 10)]
+    assert sorted(list_rows(state)) == [("backend", "ana", 7, last_day), ("logo", "ben", 7, 7)]
     questions = history.list_open_questions("ana")
     assert (state.result.provisional, len(questions)) == (is_asked, is_asked)
     assert not history.list_open_questions("ben")
