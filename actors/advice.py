@@ -1,7 +1,7 @@
 """Recommend to a twin's own person, in two round trips to the LLM.
 
-1. Read, all at once: the options (or propose some), the project's rules, the occasion, and waiting messages.
-2. Judge, all at once: each option by the person's limits and wishes, and proposed ones by the project's rules.
+1. Read, all at once: the options (or propose some), the occasion, and waiting messages.
+2. Judge each option by the person's limits and wishes, and by the project's notes and decisions.
 
 So whatever can add a limit or a price is known before an option is checked against the person's limits.
 """
@@ -18,10 +18,8 @@ from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import add_parsed_options, build_candidates, build_proposal, rank_options
 from actors.rating.suggestions import SUGGEST, suggest_offline
 from actors.twin_memory import TwinMemory
-from parley.context import ProjectContext
 from parley.issues import Issue
 from parley.profile.entries import Profile
-from parley.rooms.context_checks import add_facts, fill_shortlists
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest, Suggestions
 from parley.system.concurrency import run_scoring
@@ -40,23 +38,17 @@ class Adviser:
         """Rank the given options or, if there are none, those of the twin's own that nothing rules out."""
         given = given.replace(is_offline=self._model is None)
         profile = await self._load_profile()
-        request, rules, occasions, _ = await asyncio.gather(
+        request, occasions, _ = await asyncio.gather(
             self._find_options(given),
-            self._read_rules(given),
             judge_occasions(profile, self._build_question(given), self._model),
             self._memory.read_ahead_of_queue(),
         )
 
         reading = await self._memory.check_reading()
-        question = self._build_question(request).with_context(rules)
-        question = add_facts(question.close(question.issues))
+        question = self._build_question(request)
+        question = question.close(question.issues)
         profile = select_for_question(await self._load_profile(), question, occasions)
-        evaluation, rules = await asyncio.gather(
-            self._evaluator.evaluate(profile, question),
-            self._update_rules(rules, given, request),
-        )
-
-        advice = rank_options(request, evaluation, rules)
+        advice = rank_options(request, await self._evaluator.evaluate(profile, question))
         return RecommendationRecord(request=request, advice=advice, importing=reading.is_running)
 
     async def suggest(self, request: RecommendationRequest) -> Suggestions:
@@ -72,14 +64,9 @@ class Adviser:
         return await run_scoring(lambda: suggest_offline(known, issues))
 
     async def _find_options(self, request: RecommendationRequest) -> RecommendationRequest:
-        """Return the request with typed options: the given ones, offline a project's shortlist, or else proposals."""
+        """Return the request with typed options: the given ones, or else proposals."""
         if request.options is not None:
             return await self._parse_options(request)
-
-        if self._model is None:
-            question = self._build_question(request).with_context(await self._read_rules(request))
-            if listed := fill_shortlists(question).issues[0].candidates:
-                return await self._parse_options(request.replace(options=[candidate.label for candidate in listed]))
 
         searches = request.searches or await self._memory.selector.write_searches(request.context)
         request = request.replace(searches=searches)
@@ -94,22 +81,6 @@ class Adviser:
         issue, searches = await self._reader.parse_options(self._build_question(request), labels)
         return add_parsed_options(request, issue).replace(searches=searches or request.searches)
 
-    async def _read_rules(self, request: RecommendationRequest) -> ProjectContext:
-        """Return the project's rules for a request, judged against the options that it has so far."""
-        if self._reader is None or not request.sources:
-            return ProjectContext()
-
-        question = self._build_question(request)
-        question = question.replace(participants=request.group or question.participants)
-        return await self._reader.read_rules(question, request.sources)
-
-    async def _update_rules(
-        self, rules: ProjectContext, given: RecommendationRequest, request: RecommendationRequest
-    ) -> ProjectContext:
-        """Return the `rules` that were read for `given`, or read them again if `request` has other things to judge."""
-        is_unchanged = _list_outcomes(self._build_question(given)) == _list_outcomes(self._build_question(request))
-        return rules if is_unchanged else await self._read_rules(request)
-
     async def _load_profile(self) -> Profile:
         """Return the person's current profile, without passwords and the like."""
         return drop_credential_entries(await self._memory.profile())
@@ -118,9 +89,3 @@ class Adviser:
         """Express a request as the question of a room in which the person is alone."""
         profile = self._memory.fold.profile
         return build_proposal(request, profile.person, profile.timezone)
-
-
-def _list_outcomes(question: RoomQuestion) -> list[str]:
-    """List the labels of what would happen if each option were chosen. A "yes" stands for the thing proposed."""
-    (issue,) = question.issues
-    return [issue.find_outcome(candidate).label for candidate in issue.candidates]

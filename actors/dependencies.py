@@ -8,7 +8,6 @@ from typing import Protocol
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from parley.context import ContextSource, ProjectContext
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
@@ -128,9 +127,6 @@ class RequestReader(Protocol):
 
     async def find_issues(self, asked: RoomQuestion) -> Sequence[Issue]:
         """Return what an open question asks for, as far as that can be read without an LLM."""
-
-    async def read_rules(self, asked: RoomQuestion, sources: Sequence[ContextSource]) -> ProjectContext:
-        """Return the rules that a project's context and decisions set for the question. Raises LlmError."""
 
 
 @dataclass(frozen=True)

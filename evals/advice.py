@@ -17,7 +17,6 @@ _PROJECT = "garden"
 _LABELS = ("A greenhouse", "A pond")
 _ANSWERS: dict[str | None, object] = {
     "Ideas": {"ideas": [{"label": label, "text": f"{label}, by the wall."} for label in _LABELS]},
-    "ContextOutput": {"context": []},
     "ExtractionResponse": {"statements": []},
     "ToldOutcome": {"reply": "Here are some ideas."},
 }

@@ -3,7 +3,7 @@
 from functools import partial
 
 from graph.ontology import Label, Relation
-from parley.decisions import END_OF_TIME, LinkedDecision, LoggedDecision
+from parley.decisions import LinkedDecision, LoggedDecision
 from parley.identity import project_group
 from parley.records import Entity, Fact
 
@@ -20,14 +20,12 @@ def build_decision_facts(project: str, linked: LinkedDecision) -> list[Fact]:
         held = partial(build, valid_at=start, invalid_at=end)
         facts.append(held(source=owner, relation=Relation.DECIDED, target=node, text=linked.entry.search_text))
 
-        overturned = linked.resolve().overturned
-        ends = {change.item: max(start, min(change.at, end or END_OF_TIME)) for change in overturned}
         for position, item in enumerate(made.items):
             target = _build_node(made, position)
-            facts.append(held(relation=Relation.INCLUDES, target=target, text=item, invalid_at=ends.get(item, end)))
+            facts.append(held(relation=Relation.INCLUDES, target=target, text=item))
 
     for earlier in linked.earlier:
-        target = _build_node(earlier.entry.decision, earlier.item)
+        target = _build_node(earlier.decision)
         link = build(relation=Relation.SUPERSEDES, target=target, text="supersedes", valid_at=made.valid_at)
         facts.append(link.replace(invalid_at=made.invalid_at))
     return facts
@@ -37,5 +35,5 @@ def _build_node(decision: LoggedDecision, item: int | None = None) -> Entity:
     """Build the node of a decision, or of its item at the position `item`, from 0."""
     if item is not None:
         return Entity(label=Label.ITEM, key=f"{decision.id}:{item}", name=f"item {item + 1}")
-    attributes = {"room": decision.room_id or "", "binding": decision.binding}
+    attributes = {"room": decision.room_id, "binding": decision.binding}
     return Entity(label=Label.DECISION, key=decision.id, name=decision.question, attributes=attributes)

@@ -10,7 +10,7 @@ from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import RequestError
-from parley.events.room import ActionRecorded, Submitted, SupersessionConfirmed
+from parley.events.room import ActionRecorded, Submitted
 from parley.identity import derive_id, room_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
@@ -33,9 +33,6 @@ from parley.rooms.submissions import (
     Submission,
     Vote,
 )
-
-FollowUpEvent = ActionRecorded | SupersessionConfirmed
-"""What has become of a decision. It is no submission, because no count depends on it."""
 
 _MAX_ACTIONS = 100
 _MAX_SUBMISSIONS = 50
@@ -122,8 +119,8 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
             return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
 
 
-def build_follow_up(events: Sequence[StoredEvent], event: FollowUpEvent, clock: Clock) -> NewEvent | None:
-    """Build the event that adds a follow-up to a room's `events`, or return None if it changes nothing.
+def build_follow_up(events: Sequence[StoredEvent], event: ActionRecorded, clock: Clock) -> NewEvent:
+    """Build the event that adds to a room's `events` what has become of its decision. No count depends on it.
 
     Raises:
         RequestError: It does not fit the room's decision, or the room has too many (409).
@@ -133,11 +130,7 @@ def build_follow_up(events: Sequence[StoredEvent], event: FollowUpEvent, clock: 
     if last.event == event:
         return last  # Appending it again changes nothing.
 
-    if isinstance(event, ActionRecorded):
-        _check_action(history, earlier=len(select(events, ActionRecorded)))
-    elif not _changes_supersession(history, event):
-        return None
-
+    _check_action(history, earlier=len(select(events, ActionRecorded)))
     key = f"{event.kind}:{derive_id(event.kind, last.version, event.model_dump_json()).hex}"
     return NewEvent(stream=last.stream, key=key, occurred_at=next_timestamp(clock, last.occurred_at), event=event)
 
@@ -148,15 +141,3 @@ def _check_action(history: RoomHistory, earlier: int) -> None:
         raise RequestError("The room is not closed.", 409, "Record an action once it has a decision.")
     if earlier >= _MAX_ACTIONS:
         raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
-
-
-def _changes_supersession(history: RoomHistory, answer: SupersessionConfirmed) -> bool:
-    """Return whether an answer changes what the room replaces. Raises RequestError (409) for an unrelated decision."""
-    context = history.get_context()
-    if all((precedent.decision, precedent.item) != (answer.decision, answer.item) for precedent in context.precedents):
-        raise RequestError(
-            "This room's voters were not warned of that decision.",
-            409,
-            "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
-        )
-    return context.confirm(answer.decision, answer.item, replaces=answer.replaces) != context

@@ -68,7 +68,6 @@ class RoomRequest(RoomTerms):
     deadline_s: float | None = None
     secret: bool = False
     admits_guests: bool = False
-    is_new_matter: bool = False
     guests: tuple[str, ...] = ()  # They may take part, although they are no members.
 
 
@@ -183,7 +182,6 @@ def _build_question(
         optional=request.optional,
         is_secret=request.secret,
         admits_guests=request.admits_guests,
-        is_new_matter=request.is_new_matter,
         rules=_merge_rules(parsed.rules, request.rules),
         searches=parsed.searches,
     )

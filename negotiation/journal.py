@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Coroutine, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from negotiation.comments import build_copy_events
-from negotiation.context.supersession import list_effects
 from negotiation.lifecycle import admit_submission, admit_with_reopening
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import find_working_hours
@@ -19,7 +19,7 @@ from parley.clock import next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
-from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, twin_address
+from parley.identity import derive_event_id, derive_id, is_pseudonym, new_transaction, room_address, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select
 from parley.options import MAX_FIXED_PERIOD, Candidate, Option
@@ -43,12 +43,13 @@ POLL_INTERVAL_S = 1.0
 def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
     """Build a booking event for each person whose times the current round's result reserves, changes or releases.
 
-    Append them with the result that closes the room. Only `members`, who have access to the room, are booked.
-    An unchanged booking keeps its ID, because answers cite it.
+    Append them with the closing result, as the room's next event. Only `members`, who have access to the room, are
+    booked. An unchanged booking keeps its ID, because answers cite it.
     """
     before = _list_held(history)
     wanted = {person: booking.release() for person, booking in before.items()}
-    decided = _Decision(history, history.current, result).book()
+    id = derive_event_id(room_address(history.get_config().proposal.room), f"result:{history.version + 1}")
+    decided = _Decision(history, history.current, result, id).book()
     wanted |= {person: booking for person, booking in decided.items() if person in members}
 
     events = []
@@ -78,12 +79,12 @@ def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: 
 def _list_held(history: RoomHistory) -> dict[str, Booking]:
     """Return the bookings of the last closing by person, without those that have been released since."""
     record = history.decision
-    if record is None or record.result is None:
+    if record is None or record.result_event is None:
         return {}
 
     departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
     gone = {departure.person for departure in departures}
-    booked = _Decision(history, record, record.result).book()
+    booked = _Decision(history, record, record.result_event.event.result, record.result_event.id).book()
     return {person: booking for person, booking in booked.items() if person not in gone}
 
 
@@ -108,9 +109,10 @@ def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Peri
 
 
 class _Decision:
-    """The result with which one round closes its room."""
+    """The result with which one round closes its room. `id` is that of its event."""
 
-    def __init__(self, history: RoomHistory, record: CountState, result: Result) -> None:
+    def __init__(self, history: RoomHistory, record: CountState, result: Result, id: UUID) -> None:
+        self._id = str(id)
         self._history = history
         self._record = record
         self._result = result
@@ -129,8 +131,6 @@ class _Decision:
 
         has_work = bool(proposal.tasks)
         parts = list(self._list_timed_parts(winner))
-        effects = list_effects(proposal.project_context, self._result)
-        replaces = proposal.list_replaced(precedent for precedent, effect in effects.items() if effect == "replaced")
         ballots = self._record.ballots
         absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
 
@@ -151,7 +151,8 @@ class _Decision:
                 uids=tuple(own),
                 checked_version=ballots[person].booking_version if person in ballots else None,
                 work=self._spread_work(person, winner) if has_work else {},
-                replaces=replaces if has_work else (),
+                decision=self._id,
+                replaces=self._result.replaces if has_work else (),
             )
 
         return {

@@ -5,22 +5,22 @@ A late or invalid ballot is an absence. The count then uses that twin's last one
 
 import asyncio
 import logging
-from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
-from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from itertools import compress
 from typing import Any, Protocol
-from weakref import WeakValueDictionary
 
 from pydantic import TypeAdapter
 
-from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
 from negotiation.deadline import may_add_options
-from negotiation.journal import RoomJournal, RoundSuperseded
+from negotiation.journal import RoomJournal
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.turns import list_heard, run_together
 from negotiation.validation import admit_ballot, uphold_vetoes
-from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
+from parley.context import (
+    CitedBudget,
+    ProjectBriefing,
+)
 from parley.errors import ErrorCode, ServerError, VoteError
 from parley.events.room import (
     BallotCast,
@@ -28,7 +28,6 @@ from parley.events.room import (
     ContextRead,
     DaysProposed,
     PositionWritten,
-    Submitted,
     TwinAbsent,
     TwinReplied,
 )
@@ -38,16 +37,10 @@ from parley.options import Candidate
 from parley.ports import Participant
 from parley.rooms.ballots import Absence
 from parley.rooms.config import RoomConfig
-from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
-from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, Joined, ProfileChanged, Reopened
+from parley.rooms.submissions import ContextChanged, CountRetried, Joined, ProfileChanged, Reopened
 from parley.system.concurrency import BATCH_SIZE
-from parley.text.words import fold_text
-
-_MAX_CLOSING_READINGS = 3
-_closing_locks = WeakValueDictionary[str, asyncio.Lock]()
 
 log = logging.getLogger(__name__)
 
@@ -61,141 +54,38 @@ type ActivateTwin = Callable[[str], Awaitable[None]]
 class ProjectRecords(Protocol):
     """A room's access to its project."""
 
-    @property
-    def reader(self) -> ContextReader:
-        """The reader that finds a question's rules and precedents in the project's context."""
+    async def load_budgets(self, project: str) -> tuple[CitedBudget, ...]:
+        """Return the project's current budgets that code enforces."""
 
-    async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
-        """Return the current context for a room, with the standing decisions that bear on it."""
-
-    async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
-        """Return the standing decisions that bear on a room, or `UNCHECKED_DECISIONS` if they cannot be loaded."""
+    async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
+        """Return what the project knows that bears on a room's question. A room that admits guests gets nothing."""
 
 
-@dataclass(frozen=True)
+async def load_briefing(project: ProjectRecords | None, config: RoomConfig) -> ProjectBriefing:
+    """Return a room's briefing. It is empty without a project, or without an LLM that could read it."""
+    return await project.load_briefing(config) if project and config.model else ProjectBriefing()
+
+
+@dataclass
 class RoundContext:
-    """The project context of the journal's current round. Without `project`, the configuration's is final."""
+    """What the journal's current round has of its project. Without `project`, the configuration's is final."""
 
     journal: RoomJournal
     project: ProjectRecords | None = None
+    briefing: ProjectBriefing = field(default_factory=ProjectBriefing)
 
     async def load(self) -> None:
-        """Read and journal the project's context again, if it has changed or the LLM failed to read it.
-
-        Nothing happens once a twin has been asked in this round.
-        """
-        history = self.journal.history
-        record = history.current
-        if self.project is None or record.asked:
-            return
-
-        config = history.get_config(record)
-        proposal = config.proposal
-        sources = await self.project.load_room_sources(config)
-        if (proposal.project_context.llm_failure or _is_stale(proposal, sources)) and record.context is None:
-            context = await self.project.reader.read(proposal, sources)
-            precedents = proposal.project_context.precedents
-            kept = [precedent for precedent in precedents if precedent.is_confirmed or context.lacks_decisions]
-            await self._write(_update_precedents(context, kept, sources))
-
-    @asynccontextmanager
-    async def check_decisions(self, result: Result) -> AsyncGenerator[None]:
-        """Take in what other rooms have decided during the round, before the block commits its result.
-
-        A project's rooms in this process take turns, so that the second of two contradicting ones sees the first.
-        The LLM reads new decisions between turns. If others keep arriving meanwhile, the last are compared offline.
-
-        Raises:
-            RoundSuperseded: A plan has to be reviewed against a new decision, or the LLM could not read one.
-        """
-        if self.project is None:
-            yield
-            return
-
-        history = self.journal.history
-        reader = self.project.reader
-        lock = _closing_locks.setdefault(history.get_config().proposal.project, asyncio.Lock())
-        readings_left = _MAX_CLOSING_READINGS if reader.model else 0
-        while True:
-            config = history.get_config(history.current)
-            async with lock:
-                sources = await self.project.load_decisions(config)
-                checked = config.proposal.project_context.checked
-                if not readings_left or all(source.source in checked for source in sources):
-                    await self._catch_up(ContextReader(), sources, result)
-                    yield
-                    return
-            await self._catch_up(reader, sources, result)
-            readings_left -= 1
-
-    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], result: Result) -> None:
-        """Read the decisions that the room has not checked yet, and journal the precedents among them.
-
-        Raises:
-            RoundSuperseded: A plan's firm result has to be reviewed against them, or the LLM could not read them.
-        """
+        """Load the briefing, and journal the budgets if they have changed before any twin was asked in this round."""
         history = self.journal.history
         config = history.get_config(history.current)
-        context = config.proposal.project_context
-        new = [source for source in sources if source.source not in context.checked]
-
-        found = await reader.read(history.merge_candidates(history.current), new)
-        failure = context.llm_failure or found.llm_failure
-        await self._write(_update_precedents(context, found.precedents, sources).replace(llm_failure=failure))
-        if failure != context.llm_failure:
-            await self.journal.write(Submitted(submission=CountRetried()))
-            raise RoundSuperseded
-
-    async def judge_new_options(self) -> None:
-        """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
-        history = self.journal.history
-        context = history.get_context(history.current)
-        if self.project is None or not (context.rules or context.precedents):
+        self.briefing = await load_briefing(self.project, config)
+        if self.project is None or history.current.asked:
             return
-        proposal = history.merge_candidates(history.current)
-        await self._write(await self.project.reader.judge_new_options(proposal))
 
-    async def _write(self, context: ProjectContext) -> None:
-        """Journal the context if it has changed."""
-        if context != self.journal.history.get_context():
-            await self.journal.write(ContextRead(context=context))
-
-
-def _is_stale(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> bool:
-    """Return whether the context has to be read again.
-
-    It has if the notes or the issues have changed, a decision is new, or one that was applied no longer stands.
-    """
-    known = proposal.project_context
-    names = {issue.name for issue in proposal.issues}
-    if known.digest != compute_digest(proposal, sources) or any(set(rule.issues) - names for rule in known.rules):
-        return True
-    if known.lacks_decisions or not set(list_decision_ids(sources)).issubset(known.checked):
-        return True
-
-    for cited in (*known.rules, *known.unread):
-        standing = " ".join(source.quote for source in sources if source.source == cited.source)
-        if cited.origin == "result" and fold_text(cited.quote) not in fold_text(standing):
-            return True
-    return False
-
-
-def _update_precedents(
-    context: ProjectContext, added: Sequence[Precedent], sources: Sequence[ContextSource]
-) -> ProjectContext:
-    """Add precedents, drop those that no longer stand, and note which of them the present voters may overturn."""
-    known = {(precedent.decision, precedent.item): precedent for precedent in (*added, *context.precedents)}
-    checked = dict.fromkeys((*context.checked, *list_decision_ids(sources)))
-    if UNCHECKED_DECISIONS in sources:
-        return context.replace(precedents=tuple(known.values()), checked=tuple(checked))
-
-    checked.pop(UNCHECKED_DECISIONS.source, None)
-    standing = {(source.source, source.item): source for source in sources if isinstance(source, DecisionSource)}
-    kept = []
-    for key, precedent in known.items():
-        if key in standing:
-            kept.append(precedent.replace(is_protected=standing[key].is_protected))
-    return context.replace(precedents=kept, checked=tuple(checked))
+        known = config.proposal.project_context
+        budgets = await self.project.load_budgets(config.proposal.project)
+        if budgets != known.budgets:
+            await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
 
 
 class Panel:
@@ -227,7 +117,7 @@ class Panel:
 
     async def write_positions(self, people: Iterable[str]) -> None:
         """Journal the position and the note of each of these people's twins. A failure of the LLM is in its opening."""
-        asked = fill_shortlists(self._config.proposal)
+        asked = self._config.proposal
         may_add = may_add_options(self._history)
 
         async def ask(person: str) -> None:
@@ -281,7 +171,7 @@ class Panel:
 
         While options may be added, twins are first asked to propose days for open time issues.
         """
-        asked = fill_shortlists(self._config.proposal)
+        asked = self._config.proposal
         if may_add_options(self._history) and any(issue.subject_kind == "time" for issue in asked.open_issues):
             unasked = (person for person in self._list_stale() if person not in self._record.asked)
             await run_together(self._propose_days(person, asked) for person in unasked)
@@ -291,7 +181,6 @@ class Panel:
         parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
         if parsed != self._record.parsed:
             await self._journal.write(CandidatesParsed(issues=parsed))
-        await self._context.judge_new_options()
 
     async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
         """Ask a twin for days for the open time issues, and journal them if they have changed."""
@@ -344,7 +233,7 @@ class Panel:
 
         async def ask(person: str) -> None:
             """Journal one twin's ballot, or its absence."""
-            asked = self._conversation.prepare_ballot(person, proposal)
+            asked = self._conversation.prepare_ballot(person, proposal).replace(briefing=self._context.briefing)
             try:
                 ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked)), person, proposal)
             except VoteError as cause:
@@ -373,7 +262,7 @@ class Panel:
             "question",
             _CANDIDATES.dump_json(listed).decode(),
             submissions.version,
-            proposal.project_context.digest,
+            len(submissions.select(ContextChanged)),
             self._people if shares_costs else (),
             sum(contribution.hidden_at is not None for contribution in self._conversation.contributions),
             len(submissions.select(CountRetried)),

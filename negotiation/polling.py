@@ -10,7 +10,7 @@ from functools import partial
 from negotiation.closing import commit_result
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.lifecycle import find_close_reason
-from negotiation.panel import Panel, RoundContext
+from negotiation.panel import Panel
 from negotiation.statements import Statements
 from negotiation.tally import Count, count_room
 from negotiation.turns import Chat
@@ -26,14 +26,11 @@ class Poll:
         chat: Orders the turns of the twins that speak.
     """
 
-    def __init__(
-        self, journal: RoomJournal, twins: Panel, context: RoundContext, members: Collection[str], chat: Chat
-    ) -> None:
+    def __init__(self, journal: RoomJournal, twins: Panel, members: Collection[str], chat: Chat) -> None:
         self._journal = journal
         self._history = journal.history
         self._config = journal.history.get_config(journal.history.current)
         self._twins = twins
-        self._context = context
         self._members = members
         self._chat = chat
         self._counts: dict[int, Count] = {}  # by stream version
@@ -55,8 +52,7 @@ class Poll:
         if self._is_superseded():
             raise RoundSuperseded
 
-        async with self._context.check_decisions(count.result):
-            await commit_result(self._journal, count.result, self._members, count)
+        await commit_result(self._journal, count.result, self._members, count)
 
     async def _count(self) -> Count:
         """Collect the ballots that are missing or out of date, and count them with people's own votes."""

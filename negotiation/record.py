@@ -10,7 +10,6 @@ from itertools import islice
 from string import digits
 from zoneinfo import ZoneInfo
 
-from negotiation.context.supersession import describe_effects
 from negotiation.goals import describe_assumption
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import find_answer
@@ -337,8 +336,8 @@ class _Writer:
         config = self._config
         asked = self._asked
         yield _compare_with_last_closing(self._history, self.winner)
-        if not self._is_open:
-            yield from describe_effects(asked.project_context, self._sealed)
+        if self._sealed.replaces and not self._is_open:
+            yield "This supersedes an earlier decision."
 
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."

@@ -165,4 +165,4 @@ class Room:
         """
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
-        await Poll(self._journal, twins, self._context, self._participants, self._chat).decide()
+        await Poll(self._journal, twins, self._participants, self._chat).decide()

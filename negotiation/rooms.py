@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
-from negotiation.admission import FollowUpEvent, build_follow_up, build_input_events, build_withdrawal, find_original
+from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, RoomInput, TakeSeat, read_command
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lessons import find_lesson
@@ -22,7 +22,7 @@ from negotiation.view import RoomView
 from negotiation.visibility import Reader
 from parley.errors import ClosingConflict, InvalidEventError, RequestError
 from parley.events.base import ByteRange
-from parley.events.room import RoomOpened
+from parley.events.room import ActionRecorded, RoomOpened
 from parley.events.twin import WordsPosted
 from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import NewEvent, StoredEvent
@@ -102,7 +102,7 @@ class Rooms:
     async def submit(
         self,
         room: str,
-        command: Command | TakeSeat | FollowUpEvent,
+        command: Command | TakeSeat | ActionRecorded,
         *,
         reopen_as: Role | None = None,
         key: str | None = None,
@@ -120,7 +120,7 @@ class Rooms:
             RequestError: The caller may not reopen the room (403), it is missing (404), it does not take the command
                 in its present state (409), or the command does not fit its options (422).
         """
-        if isinstance(command, FollowUpEvent):
+        if isinstance(command, ActionRecorded):
             return await self._follow_up(room, command)
         if isinstance(command, TakeSeat):
             return await _retry_after_closing(partial(self._seat, room, command))
@@ -232,11 +232,9 @@ class Rooms:
         await self._start(room)
         return receipt
 
-    async def _follow_up(self, room: str, event: FollowUpEvent) -> SubmissionReceipt:
+    async def _follow_up(self, room: str, event: ActionRecorded) -> SubmissionReceipt:
         """Store what has become of a room's decision. Nothing is counted again."""
         new = build_follow_up(await self._read(room), event, self._clock)
-        if new is None:
-            return SubmissionReceipt()
         [stored] = await self._append([new])
         return _write_receipt(stored)
 

@@ -33,7 +33,6 @@ from parley.events.room import (
     RoundFailed,
     RoundStarted,
     Submitted,
-    SupersessionConfirmed,
     TwinAbsent,
     TwinReplied,
 )
@@ -42,7 +41,7 @@ from parley.journal import StoredEvent
 from parley.options import Candidate, Option
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
-from parley.rooms.context_checks import apply_context, fill_shortlists
+from parley.rooms.context_checks import apply_context
 from parley.rooms.outcomes import Attendance, Awaited, Question
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Result
@@ -80,7 +79,6 @@ class CountState:
     input_version: int = 0
     first_event: int = 1
     context: ProjectContext | None = None
-    confirmations: tuple[SupersessionConfirmed, ...] = ()
     days: dict[str, dict[str, tuple[Candidate, ...]]] = field(default_factory=dict)
     parsed: tuple[Issue, ...] = ()
     ballots: dict[str, Ballot] = field(default_factory=dict)
@@ -208,7 +206,6 @@ class RoomHistory:
     def find_llm_failure(self) -> LlmFailure | None:
         """Return why the current round lacks an answer of the LLM. An outage comes first."""
         failures = {ballot.llm_failure for ballot in self.current.ballots.values()}
-        failures.add(self.get_context().llm_failure)
         if "unavailable" in failures:
             return "unavailable"
         return "failed" if "failed" in failures else None
@@ -302,13 +299,8 @@ class RoomHistory:
     def get_context(self, record: CountState | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
         context = self._get_opening().proposal.project_context
-        confirmations: list[SupersessionConfirmed] = []
         for earlier in self.rounds[: (record or self.current).number]:
             context = earlier.context or context
-            confirmations += earlier.confirmations
-
-        for answer in confirmations:
-            context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
 
     def build_proposal(self, record: CountState) -> RoomQuestion:
@@ -338,7 +330,7 @@ class RoomHistory:
         added = [*record.days.values(), *self.conversation.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
         added += [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
-        return fill_issues(fill_shortlists(self.get_config(record).proposal), added)
+        return fill_issues(self.get_config(record).proposal, added)
 
     def find_lost_candidates(self, record: CountState) -> dict[str, str]:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
@@ -482,8 +474,6 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case ResultReached(result=result):
             record.result_event = stored.narrow(ResultReached)
             record.questions |= {question.id: question for question in result.questions}
-        case SupersessionConfirmed():
-            record.confirmations += (event,)
         case PositionWritten() | TwinReplied():
             pass  # the conversation has them
         case ActionRecorded() | RoomSummarised():
@@ -517,8 +507,6 @@ def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
         case ResultReached(summary=summary) | RoomSummarised(summary=summary) if summary:
             history.summary_version = summary.version
         case Submitted(submission=submission) if submission.kind != "comment":
-            history.changed_version = stored.version
-        case SupersessionConfirmed():
             history.changed_version = stored.version
 
 

@@ -3,7 +3,6 @@
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from negotiation.context.supersession import list_warnings
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.personal import describe_work
@@ -30,7 +29,6 @@ def summarise_room(history: RoomHistory) -> Summary:
     config = history.get_config()
     shown = history.published.result if history.published else None
     decided = history.decision.result if history.decision else None
-    warnings = [] if history.is_cancelled else list_warnings(config.proposal)
     closings = tuple(describe_closing(history, record) for record in history.closings)
     decision = state_result(history, decided) if decided else ""
 
@@ -58,7 +56,6 @@ def summarise_room(history: RoomHistory) -> Summary:
         unconfirmed=[person for person, ballot in history.last_count.ballots.items() if ballot.has_unread],
         work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
-        precedents=tuple(warning for warning in warnings if warning.decision and warning.replaces is None),
     )
 
 

@@ -47,8 +47,6 @@ _AGAINST_BELOW = 2.25
 _LUKEWARM_BELOW = 3.25
 """Halfway between no opinion and "I like it"."""
 
-_UNREAD_CONTEXT = "The LLM could not read the notes and standing decisions."
-
 
 @dataclass(frozen=True)
 class Count:
@@ -129,7 +127,7 @@ class _Teller:
 
         merged = history.merge_candidates(self._record)
         self.proposal = apply_context(merged)
-        self._excluded = list_violations(merged) if merged.project_context.rules else []
+        self._excluded = list_violations(merged)
 
         self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
         self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
@@ -207,7 +205,7 @@ class _Teller:
         is_blind = ending.outcome == "decided_by_few" and len(silent) == inputs.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
 
-        return Result(
+        result = Result(
             outcome="incomplete" if is_incomplete else ending.outcome,
             winner=winner,
             tally=_build_tally(inputs, ending),
@@ -228,6 +226,7 @@ class _Teller:
             context=context,
             llm_failure=llm_failure,
         )
+        return result.replace(replaces=self.proposal.project_context.supersedes) if result.is_firm else result
 
     def _list_decisive(self, contest: _Contest) -> set[str]:
         """Return the people whose unknown ratings could change the winner, or bring one about."""
@@ -288,10 +287,6 @@ def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> boo
 def _cite_context(inputs: TallyInput, winner: Option | None) -> tuple[ContextCheck, ...]:
     """Return what the project's context ruled out, and what it says about the result."""
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
-    if inputs.proposal.project_context.llm_failure and winner:
-        checks.append(
-            ContextCheck(source="", origin="entry", quote=_UNREAD_CONTEXT, status="unknown", label="the result")
-        )
     checks += check_choices(inputs.proposal, winner.choices if winner else ())
     return tuple(dict.fromkeys(checks))
 

@@ -6,18 +6,16 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.context.supersession import list_warnings
 from negotiation.goals import describe_assumption
 from negotiation.parsing.offline.times import only_mentions_past
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
-from parley.decisions import DecisionWarning
 from parley.issues import Issue
 from parley.options import Candidate
 from parley.profile.description import describe_zone
 from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
-from parley.rooms.context_checks import check_choices, fill_shortlists, list_violations
+from parley.rooms.context_checks import list_violations
 from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.text.locale import WEEKDAYS
@@ -41,13 +39,12 @@ class Understanding(Value):
         description="Parts of the question that the room does not apply; the result is provisional until the planner "
         "confirms or corrects the understanding.",
     )
-    context: tuple[ContextCheck, ...] = Field(default=(), description="The project context that bears on the question.")
-    decisions: tuple[DecisionWarning, ...] = Field(default=(), description="Standing ones that it may overturn.")
+    context: tuple[ContextCheck, ...] = Field(default=(), description="The options that exceed the project's budget.")
 
 
 def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
-    proposal = fill_shortlists(config.proposal)
+    proposal = config.proposal
     terms = _describe_terms(proposal)
 
     warnings = [f"check: {warning}" for issue in proposal.issues for warning in _find_warnings(issue, proposal)]
@@ -58,11 +55,12 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         warnings.append("check: over which period? Without one, the tasks get no dates")
 
     assumption = describe_assumption(proposal.issues, is_guessed=config.is_read_offline)
-    binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
-    context = (*list_violations(proposal), *check_choices(proposal, ()))
-    checks = list(describe_checks([*context, *binding]))
-    decisions = list_warnings(proposal)
-    checks += [warning.text for warning in decisions]
+    context = tuple(list_violations(proposal))
+    budgets = proposal.project_context.budgets
+    binding = (ContextCheck(source=budget.source, quote=budget.quote, status="met") for budget in budgets)
+    checks = describe_checks([*context, *binding])
+    if proposal.project_context.supersedes:
+        checks.append("A firm result will supersede an earlier decision.")
 
     lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
     lines += terms
@@ -82,7 +80,6 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         rules=proposal.rules,
         topics=find_topics(proposal),
         context=context,
-        decisions=tuple(decisions),
         read_by=config.read_by,
         unused=config.unused,
     )

@@ -236,13 +236,12 @@ class RoomView:
         """Return the room's stream version at a time, or None if it did not exist yet."""
         return max((stored.version for stored in self._events if stored.occurred_at <= at), default=None)
 
-    def recall_decision(self, id: str) -> tuple[DecisionRecord, str]:
-        """Return the record and any adopted wording of the closing with this event ID, without what was withdrawn."""
+    def recall_decision(self, id: str) -> DecisionRecord:
+        """Return the record of the closing with this event ID, without what was withdrawn."""
         closing = next(stored for stored in select(self._events, ResultReached) if str(stored.id) == id)
         is_current = self.status == "closed" and closing == self._history.current.result_event
         then = self if is_current else self.rewind_to(closing.version)
-        winner = closing.event.result.winner
-        return then.build_record(), winner.wording if winner else ""
+        return then.build_record()
 
     def build_record(self) -> DecisionRecord:
         """Return the room's result in words, with the reasons that the reader may see."""

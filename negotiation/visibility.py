@@ -11,18 +11,17 @@ from dataclasses import dataclass
 from functools import cached_property
 from statistics import fmean
 
-from negotiation.context.guests import hide_citations, hide_context
 from negotiation.conversation import Contribution
 from negotiation.options.opinions import Target
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
-from parley.context import ContextRule
+from parley.context import ProjectContext
 from parley.issues import Issue
 from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.config import RoomConfig
-from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.context_checks import hide_citations
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Attendance
 from parley.rooms.public import (
@@ -143,13 +142,12 @@ class Visibility:
     # Options
 
     def restrict_config(self, config: RoomConfig) -> RoomConfig:
-        """Return a configuration without what its context says of hidden options, or without any for a guest."""
-        context = config.proposal.project_context
-        rules = map(self._restrict_rule, context.rules)
-        precedents = map(self._restrict_rule, context.precedents)
-        context = context.replace(rules=tuple(rules), precedents=tuple(precedents), judged=None)
-        config = config.replace(proposal=config.proposal.with_context(context))
-        return hide_context(config) if self.reader.is_guest else config
+        """Return a configuration as the reader may see it. A guest gets nothing of the project."""
+        if not self.reader.is_guest:
+            return config
+        return config.replace(
+            proposal=config.proposal.replace(context=(), description="", project_context=ProjectContext())
+        )
 
     def restrict_issue(self, issue: Issue) -> Issue:
         """Return an issue without its hidden candidates."""
@@ -181,11 +179,6 @@ class Visibility:
         if option is None or not all(map(self._shows_candidate, _list_candidates(option))):
             return None
         return option if self._is_admitted else option.replace(wording="")
-
-    def _restrict_rule[Rule: ContextRule](self, rule: Rule) -> Rule:
-        """Return a rule of the project without its judgements on hidden options."""
-        shown = [judgement for judgement in rule.judgements if self._shows_label(judgement.label)]
-        return rule.replace(judgements=shown)
 
     def _shows_candidate(self, candidate: Candidate) -> bool:
         """Return whether the reader may see a candidate, which they may not if only hidden words put it forward."""
@@ -229,7 +222,7 @@ class Visibility:
 
     def _list_lasting_candidates(self) -> Iterator[Candidate]:
         """Yield the candidates that rest on no message: listed, decided, added by voters, or proposed as days."""
-        for issue in fill_shortlists(self._config.proposal).issues:
+        for issue in self._config.proposal.issues:
             yield from issue.candidates
         for option in self._list_winners():
             yield from _list_candidates(option)

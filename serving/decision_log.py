@@ -12,14 +12,11 @@ from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
-from negotiation.context.supersession import list_effects
 from negotiation.record import label_winner, state_result
 from negotiation.state import CountState, RoomHistory
-from parley.context import ProjectDecision
-from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision, Supersession
-from parley.events.project import NoteAdded
+from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision
 from parley.identity import derive_id, project_group, room_address
-from parley.journal import StoredEvent, select
+from parley.journal import StoredEvent
 from parley.ports import Embedder, FactGraph
 from parley.records import Fact
 from parley.rooms.question import RoomQuestion
@@ -57,22 +54,17 @@ class DecisionLog:
 
         best = list(matches)[:BEST]
         ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *matches, *newest]))
-        return [FoundDecision.build(decision, at, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
+        return [FoundDecision.build(decision, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
     async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
-        """Say whether later decisions have replaced a closed room's result or may contradict it. Empty if neither.
+        """Say whether a later decision has replaced a closed room's result. Empty if none has.
 
         Args:
-            with_quotes: Name those decisions. Not for guests, nor for text that is stored.
+            with_quotes: Name that decision. Not for guests, nor for text that is stored.
         """
         log = await self.open(proposal.project)
         made = await log.list_from(room_address(proposal.room))
-        if not made:
-            return ""
-
-        latest = made[-1]
-        related = await log.find_related([latest.id]) if with_quotes and latest.is_doubted else {}
-        return latest.describe_sequel(related.get(latest.id, ()), with_quotes=with_quotes)
+        return made[-1].describe_sequel(with_quotes=with_quotes) if made else ""
 
     async def write_facts(self, project: str) -> None:
         """Write the decisions that have changed to the graph. Only one call per project may run at a time."""
@@ -162,14 +154,7 @@ def _holds_at(fact: Fact, at: datetime | None) -> bool:
 
 
 def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
-    """Return a log entry for each closing of a room that decided something, or for a decision in the context.
-
-    Args:
-        events: A room's whole stream, or a context entry and the one that replaced it, if any.
-    """
-    if notes := select(events, NoteAdded):
-        return _list_context_entries(*notes)
-
+    """Return a log entry for each closing of a room that decided something. `events` are its whole stream."""
     history = RoomHistory(events)
     entries: list[LogEntry] = []
     for record in history.closings:
@@ -178,23 +163,12 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
         replaced = []
         if entries and entries[-1].decision.invalid_at is None:
             entries[-1] = _end(entries[-1], closing)
-            replaced = [Supersession(decision=entries[-1].decision.id)]
+            replaced = [entries[-1].decision.id]
 
         if closing.event.result.winner:
             entry = _build_entry(history, record)
             entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
     return entries
-
-
-def _list_context_entries(note: StoredEvent[NoteAdded], successor: StoredEvent | None = None) -> list[LogEntry]:
-    """Return the log entry for a context entry that states a decision, ended by its successor. Otherwise nothing."""
-    value = note.event.value
-    if not isinstance(value, ProjectDecision):
-        return []
-    decision = LoggedDecision(id=str(note.id), question=value.topic, result=value.choice, valid_at=_get_time(note))
-    replaces = tuple(Supersession(decision=id) for id in note.event.replaces)
-    entry = LogEntry(decision=decision, replaces=replaces)
-    return [_end(entry, successor) if successor else entry]
 
 
 def _get_time(stored: StoredEvent) -> datetime:
@@ -218,45 +192,25 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
     result = closing.event.result
     proposal = config.proposal
 
-    effects = list_effects(proposal.project_context, result)
-    replaces: list[Supersession] = []
-    for precedent, effect in effects.items():
-        if effect == "replaced":
-            ids = (precedent.decision, *precedent.predecessors)
-            replaces += [Supersession(decision=id, item=precedent.item) for id in ids]
-
     assert result.winner is not None
-    parts = proposal.list_parts(result.winner)
     decision = LoggedDecision(
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,
         result=label_winner(result.winner, proposal),
+        wording=result.winner.wording,
         items=_list_items(proposal, result),
-        binding=result.is_firm and "too_few" not in effects.values(),
+        binding=result.is_firm,
         valid_at=_get_time(closing),
     )
 
-    ends = [issue.find_subject(candidate).end for issue, candidate in parts]
-    return LogEntry(
-        decision=decision,
-        headline=state_result(history, result),
-        replaces=tuple(replaces),
-        related=tuple(precedent.decision for precedent, effect in effects.items() if effect == "undetermined"),
-        options=tuple(proposal.list_labels()),
-        over_at=max(filter(None, ends), default=None),
-        is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
-        voters=config.proposal.participants,
-        is_by_few=result.outcome == "decided_by_few",
-    )
+    headline = state_result(history, result)
+    return LogEntry(decision=decision, headline=headline, replaces=result.replaces, voters=proposal.participants)
 
 
 def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
-    """Return the texts of a result's parts, each of which can be overturned alone.
-
-    Empty without a winner, or if there is only one part and it is not a plan's.
-    """
-    if result.winner is None:
+    """Return the texts of a result's parts. Empty if there is only one, or if an adopted wording is the decision."""
+    if result.winner is None or result.winner.wording:
         return ()
 
     choices = {choice.issue: choice for choice in result.winner.choices}

@@ -6,7 +6,6 @@ Their reasons differ by reader and can be withdrawn, so a tool reads those in th
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
@@ -34,11 +33,9 @@ class FoundDecision:
     """A decision that held at the time asked about.
 
     Attributes:
-        headline: That of its room's record, if it has a room.
+        headline: That of its room's record.
         project: Its project's title, if the asker's decisions are from several.
         wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
-        is_amended: Some of its items have been overturned since that time.
-        is_doubted: A later decision is related, and its organiser has not said whether it replaces this one.
         participants: The names of the people in its room. Empty above twelve, and for all but the best matches.
     """
 
@@ -46,24 +43,18 @@ class FoundDecision:
     headline: str
     voters: Sequence[str]
     wordings: Sequence[str]
-    is_amended: bool
-    is_doubted: bool
     project: str = ""
     participants: Sequence[str] = ()
 
     @classmethod
-    def build(cls, linked: LinkedDecision, at: datetime, matched: Sequence[str]) -> "FoundDecision":
-        """Describe a decision as it held at a time. `matched` are the texts through which a search found it."""
-        decision = linked.resolve(at)
+    def build(cls, linked: LinkedDecision, matched: Sequence[str]) -> "FoundDecision":
+        """Describe a decision. `matched` are the texts through which a search found it."""
+        decision = linked.resolve()
         entry = linked.entry
         wordings = [*decision.items, entry.search_text]
         wordings += [text for text in matched if text not in entry.decision.items]
-        for link in linked.earlier:
-            replaced = link.entry
-            wordings.append(replaced.search_text if link.item is None else replaced.decision.items[link.item])
-
-        is_amended = any(link.item is not None and link.entry.decision.valid_at > at for link in linked.later)
-        return cls(decision, entry.headline, entry.voters, wordings, is_amended, linked.is_doubted)
+        wordings += [replaced.search_text for replaced in linked.earlier]
+        return cls(decision, entry.headline, entry.voters, wordings)
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite the decision. Unless `in_full`, only the few items that best match `query` are listed."""
@@ -72,6 +63,8 @@ class FoundDecision:
         result = self.headline or decision.result
         summary = f"{quote_text(_shorten(decision.question))} {heading}: {quote_text(_shorten(result))}"
         lines = [f"{summary} ({self._describe_validity(zone)})"]
+        if decision.wording:
+            lines.append(f"Adopted wording: {quote_text(decision.wording)}")
 
         items = _select_items(decision.items, query, _ALL_ITEMS if in_full else _FEW_ITEMS)
         lines += [f"- {quote_text(_shorten(item))}" for item in items]
@@ -87,10 +80,8 @@ class FoundDecision:
             valid_from=decision.valid_at,
         )
 
-        link = None
-        if decision.room_id:
-            label = shorten(decision.question, 60, placeholder="…")
-            link = PageLink(label=label, fragment=f"#/rooms/{decision.room_id}")
+        label = shorten(decision.question, 60, placeholder="…")
+        link = PageLink(label=label, fragment=f"#/rooms/{decision.room_id}")
         return ToolResult("\n".join(lines), (evidence,), link)
 
     def _describe_validity(self, zone: ZoneInfo) -> str:
@@ -108,10 +99,6 @@ class FoundDecision:
 
         if decision.invalid_at:
             parts.append(f"no longer holds since {format_day(decision.invalid_at.astimezone(zone))}")
-        elif self.is_amended:
-            parts.append("parts of it no longer hold")
-        elif self.is_doubted:
-            parts.append("a later, related decision may contradict it")
         return "; ".join(parts)
 
 
@@ -133,7 +120,7 @@ async def merge_projects(
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:
-    """Return up to `limit` items of a plan that share the most words with a query, in the plan's order."""
+    """Return up to `limit` items that share the most words with a query, in their order."""
     best = sorted(items, key=lambda item: -measure_overlap(query, item))[:limit]
     return [item for item in items if item in best]
 

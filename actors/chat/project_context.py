@@ -4,12 +4,12 @@ import asyncio
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
 
-from actors.dependencies import ChatJournal, TwinDependencies
+from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies
 from actors.profile.citations import PROJECT
 from actors.profile.disclosure import DisclosurePolicy
 from graph.ontology import Relation
 from memory.retrieval.keyword_index import extract_terms
-from parley.context import ContextSource
+from parley.context import ContextCitation
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.project import MessagePosted, NoteAdded, PassageShared, ProjectText
 from parley.identity import project_group
@@ -106,7 +106,7 @@ class SharedContext:
 
     async def _find(self, query: TextQuery) -> list[FoundText]:
         """Search a project's texts in the journal, as this person and without stop words. Raises RetrievalError."""
-        words = " ".join(filter(extract_terms, query.text.split()))  # Postgres knows fewer stop words.
+        words = _keep_keywords(query.text)
         try:
             return await self._dependencies.journal.search_texts(query._replace(text=words, reader=self._person))
         except SyncError as error:
@@ -122,10 +122,7 @@ class SharedContext:
 
     async def load_name(self, uid: str) -> str:
         """Return a person's name, or their ID if it is not known."""
-        try:
-            return name_or_default((await self._dependencies.people.get_person(uid)).name, uid)
-        except (RequestError, SyncError):  # they have left, or the registry is unavailable
-            return uid
+        return await _load_name(self._dependencies.people, uid)
 
     def _cite_text(self, found: FoundText, names: Mapping[str, str]) -> Evidence:
         """Convert a project's note, message or passage to evidence, with its author.
@@ -175,19 +172,53 @@ def _find_person(text: ProjectText) -> str | None:
     return text.by if isinstance(text, MessagePosted) else None
 
 
-async def search_shared_documents(journal: ChatJournal, project: str, query: str, limit: int) -> list[ContextSource]:
+async def search_shared_documents(journal: ChatJournal, project: str, query: str, limit: int) -> list[ContextCitation]:
     """Pick up to `limit` passages of a project's shared files: the best matches, then the newest. Raises SyncError.
 
-    They are returned oldest first, without withheld sentences.
+    Withheld sentences are left out.
     """
     found = await journal.search_texts(TextQuery(project, "passages", limit, query))
     sources = []
-    for match in sorted(found, key=lambda match: (match.stored.occurred_at, match.stored.version)):
+    for match in found:
         id = str(match.stored.id)
         passage = match.stored.narrow(PassageShared).event
         if text := remove_withheld(_read_passage(passage), match.withheld):
-            sources.append(ContextSource(source=id, quote=text, origin="document", source_file=passage.name))
+            sources.append(ContextCitation(source=id, quote=text, origin="document", source_file=passage.name))
     return sources
+
+
+async def read_conversation(
+    journal: ChatJournal, people: PeopleLookup, project: str, query: str, ids: Sequence[str]
+) -> list[str]:
+    """Return as "Name: text" a project's messages with these IDs and its best matches of a query, oldest first.
+
+    Withdrawn messages and withheld sentences are left out. Raises SyncError.
+    """
+    found = await journal.search_texts(TextQuery(project, "heard", _MAX_MESSAGES, _keep_keywords(query)))
+    found += await journal.search_texts(TextQuery(project, "ids", len(ids), ids=ids))
+    by_version = {match.stored.version: match for match in found}
+
+    lines = []
+    for _, match in sorted(by_version.items()):
+        message = match.stored.narrow(MessagePosted).event
+        name = await _load_name(people, message.by) if message.by else PLANNER
+        # On one line, so that nobody's words can pose as another speaker.
+        if text := " ".join(remove_withheld(message.text, match.withheld).split()):
+            lines.append(f"{name}: {text}")
+    return lines
+
+
+def _keep_keywords(text: str) -> str:
+    """Return a text without its stop words, of which Postgres knows fewer."""
+    return " ".join(filter(extract_terms, text.split()))
+
+
+async def _load_name(people: PeopleLookup, uid: str) -> str:
+    """Return a person's name, or their ID if it is not known."""
+    try:
+        return name_or_default((await people.get_person(uid)).name, uid)
+    except (RequestError, SyncError):  # they have left, or the registry is unavailable
+        return uid
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:

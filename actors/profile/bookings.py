@@ -67,13 +67,11 @@ def _find_occasions(bookings: Mapping[str, Booking], proposal: RoomQuestion) -> 
 
 def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> dict[str, Booking]:
     """Return the person's work bookings from other rooms, except those that this room or a later booking replaces."""
-    precedents = proposal.project_context.precedents
-    revisited = [precedent for precedent in precedents if precedent.is_revisited and not precedent.is_protected]
-    replaced = {proposal.room, *proposal.list_replaced(revisited)}
+    replaced = {proposal.room, *proposal.project_context.supersedes}
 
     plans: dict[str, Booking] = {}
     for id, booking in reversed(bookings.items()):
-        if booking.work and replaced.isdisjoint([booking.room, *booking.replaces]):
+        if booking.work and replaced.isdisjoint([booking.room, booking.decision]):
             plans[id] = booking
         replaced.update(booking.replaces)
     return plans

@@ -17,6 +17,7 @@ from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
+from parley.iterables import interleave
 from parley.options import Candidate
 from parley.profile.assessment import Assessment
 from parley.profile.claims import list_standing, restore_reasons
@@ -247,12 +248,10 @@ def _list_comments(profile: Profile, proposal: RoomQuestion) -> list[Passage]:
 
 
 def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
-    """List what the matcher is told of the project: its background, revisited decisions, rules and notes."""
-    context = proposal.project_context
-    cited = (*context.rules, *context.unread)
-    revisited = (
-        f"Holds unless this vote replaces it: {precedent.quote}"
-        for precedent in context.precedents
-        if precedent.is_revisited
-    )
-    return (*proposal.background, *revisited, *(source.quote for source in cited), *reversed(proposal.context))
+    """List what the matcher is told of the project: its title and background, then notes and decisions in turn.
+
+    Without a briefing, the notes are those that the question was asked with.
+    """
+    briefing = proposal.briefing
+    notes = briefing.notes or proposal.context[::-1]
+    return (*proposal.context[-1:], *proposal.background, *interleave([notes, list(briefing.decisions.values())]))

@@ -137,23 +137,23 @@ async def check_unused(
     return [unused[id] for id in unmet if id in unused]
 
 
-def rank_options(request: RecommendationRequest, evaluation: Evaluation, rules: ProjectContext) -> tuple[Advice, ...]:
+def rank_options(request: RecommendationRequest, evaluation: Evaluation) -> tuple[Advice, ...]:
     """Return the advice on each option, best first. The twin's own proposals are left out if they are ruled out."""
     candidates = [candidate for issue in evaluation.proposal.issues for candidate in issue.candidates]
-    advice = [_build_advice(evaluation, candidate, rules) for candidate in candidates]
+    advice = [_build_advice(evaluation, candidate, request) for candidate in candidates]
     if request.options is None:
         advice = [_add_proposal(option, request) for option in advice if not option.is_ruled_out]
     advice.sort(key=lambda option: (option.is_ruled_out, -option.rating.score, -option.rating.confidence))
     return tuple(advice)
 
 
-def _build_advice(evaluation: Evaluation, candidate: Candidate, rules: ProjectContext) -> Advice:
-    """Build the advice on one candidate from its rating and checks. One that breaks a project's rule scores 0."""
+def _build_advice(evaluation: Evaluation, candidate: Candidate, request: RecommendationRequest) -> Advice:
+    """Build the advice on one candidate from its rating and checks. One that exceeds a project's budget scores 0."""
     issue = evaluation.issues[ISSUE_NAME]
     rating = evaluation.get_rating(issue, candidate)
-    context = check_choices(
-        evaluation.proposal.with_context(rules), [Choice(issue=issue.name, candidates=(candidate,))]
-    )
+    shared = evaluation.proposal.with_context(ProjectContext(budgets=request.budgets))
+    shared = shared.replace(participants=request.group or shared.participants)
+    context = check_choices(shared, [Choice(issue=issue.name, candidates=(candidate,))])
     if reasons := describe_checks(check for check in context if check.status == "violated"):
         rating = rating.replace(
             score=0.0, confidence=1.0, basis="stated", reasons=(*reasons, *rating.reasons), explanation=""

@@ -159,10 +159,6 @@ def decision(team: Team) -> None:
     feed = team.visit("create_calendar_feed")
     team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
 
-    again = team.call("open_room", **request)
-    warning = again["understanding"]["decisions"][0]
-    question = f"{again['room_id']}:supersession:{warning['decision']}"
-    team.visit("answer_question: supersession", question=question, answer="yes")
     team.call("change_room", id=room, cancelled=True)
 
 

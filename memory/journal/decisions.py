@@ -1,6 +1,6 @@
 """Keep one row per decision, so that a change or a read touches only the decisions concerned.
 
-The rows derive from the journal. A trigger puts the source of each change, a room or a context entry, into a backlog.
+The rows derive from the journal. A trigger puts each room that has changed into a backlog.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -24,14 +24,14 @@ class DecisionStore:
     """The decisions of all projects. All methods raise `SyncError` if Postgres fails.
 
     Attributes:
-        derive: Returns the entries of a room's events, or of a context entry that is followed by its successor.
+        derive: Returns the entries of a room's events.
     """
 
     postgres: Postgres
     derive: Callable[[Sequence[StoredEvent]], list[LogEntry]]
 
     async def catch_up(self, project: str) -> tuple[int, dict[int, LinkedDecision]]:
-        """Derive and store the decisions of a project's rooms and context entries that have changed.
+        """Derive and store the decisions of a project's rooms that have changed.
 
         Returns:
             The log's latest revision, and the decisions that the graph lacks, by their revision.
@@ -57,7 +57,7 @@ class DecisionStore:
         await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids, but=list(but))
 
     async def _index_next(self, project: str, connection: Connection) -> None:
-        """Take the next room or context entry off a project's backlog, and derive its decisions again.
+        """Take the next room off a project's backlog, and derive its decisions again.
 
         The journal is read under the project's lock, so older words never overwrite newer or erased ones.
         """
@@ -83,11 +83,6 @@ class DecisionRows:
     async def list_held(self, at: datetime, limit: int, offset: int = 0) -> list[LinkedDecision]:
         """List a page of the decisions that held at a time, newest first."""
         return await self._read("decisions_held", at=at, limit=limit, offset=offset)
-
-    async def find_related(self, ids: list[str]) -> dict[str, list[LogEntry]]:
-        """Return by ID the latest three decisions that may contradict one of these while both stand, oldest first."""
-        rows = await self.postgres.fetch_all("related_decisions", ids=ids)
-        return {id: [LogEntry.model_validate_json(entry) for entry in reversed(entries)] for id, entries in rows}
 
     async def list_made(self, at: datetime, limit: int, offset: int) -> list[LinkedDecision]:
         """List a page of all decisions that had been made by a time, newest first."""
@@ -119,20 +114,16 @@ class DecisionRows:
 
 
 async def _replace_entries(connection: Connection, project: str, source: str, entries: Sequence[LogEntry]) -> None:
-    """Replace the decisions of one room or context entry, and update their links and periods.
-
-    Successors are linked again, since they also replace any version of their plan that this change revives.
-    """
+    """Replace the decisions of one room, and update their links and periods."""
     old = _parse(await _run(connection, "decisions_of_source", source=source))
     stored = [entry.model_dump_json() for entry in entries]
     await _run(connection, "replace_decisions", project=project, source=source, entries=stored)
-    await _update_periods(connection, [link.entry.decision.id for linked in old for link in linked.earlier])
+    await _update_periods(connection, [entry.decision.id for linked in old for entry in linked.earlier])
 
-    successors = [link.entry for linked in old for link in linked.later]
-    for id in dict.fromkeys(entry.decision.id for entry in (*entries, *successors)):
+    for id in (entry.decision.id for entry in entries):
         replaced = [earlier for (earlier,) in await _run(connection, "link_decision", id=id)]
         await _update_periods(connection, [id, *replaced])
-        if replaced or successors:
+        if replaced or any(linked.later for linked in old):
             await _run(connection, "join_threads", id=id)
 
 

@@ -101,7 +101,7 @@ class PostgresLeases:
         """List the addresses of the rooms that need a new owner.
 
         These have no lease, or no heartbeat for `within_s` seconds; each recorded failure doubles that time, up to five
-        times. Released rooms are included if they have a new submission or supersession answer, or a due alarm.
+        times. Released rooms are included if they have a new submission or a due alarm.
         """
         return [address for (address,) in await self._postgres.fetch_all("abandoned", within_s=within_s)]
 

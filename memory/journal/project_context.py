@@ -8,7 +8,7 @@ from pydantic import Field
 from memory.journal.events import EventQuery
 from memory.journal.rows import parse_stored_event
 from memory.postgres import Postgres, PostgresStore
-from parley.context import ContextValue
+from parley.context import ProjectBudget
 from parley.events.project import MessagePosted, NoteAdded
 from parley.identity import project_address
 from parley.journal import StoredEvent, select
@@ -24,7 +24,7 @@ class ProjectNote(Value):
 
     id: str
     text: str
-    value: ContextValue | None = Field(default=None, description="Null for free text.")
+    value: ProjectBudget | None = Field(default=None, description="Null for free text.")
     superseded_by: str | None = Field(default=None, description="The ID of the entry that replaced it.")
     is_description: bool = Field(default=False, description="It is the project's description, which binds nothing.")
     by: str | None = Field(default=None, description="Its author's ID. Null if it was added without sign-in.")

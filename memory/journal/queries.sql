@@ -128,9 +128,6 @@ SELECT DISTINCT source FROM taken;
 
 -- name: events_of_decision_source
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event WHERE stream = %(source)s
-UNION ALL
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE id = ANY((SELECT ARRAY[id, superseded_by]::uuid[] FROM project_note WHERE id = %(source)s)::uuid[])
 ORDER BY version;
 
 -- name: replace_decisions
@@ -140,40 +137,21 @@ INSERT INTO decision (id, project, source, valid_at, entry, transaction_id)
 SELECT id, %(project)s, %(source)s, (entry #>> '{decision,valid_at}')::timestamptz, entry, %(transaction_id)s FROM new
 ON CONFLICT (id) DO UPDATE SET entry = excluded.entry, thread = excluded.thread;
 
--- Returns what it replaces, or did before. Besides what it names, a binding decision replaces the earlier versions of
--- its plan. If it asked the same people, it also replaces a copy of its plan, or a question that it repeated unknowingly.
+-- Returns what it replaces, or did before.
 -- name: link_decision
-WITH own AS (
-    SELECT * FROM decision WHERE id = %(id)s
-), alike AS (
-    SELECT d.* FROM own JOIN decision d ON d.plan = own.plan AND d.ends_at >= own.valid_at
-    UNION ALL
-    SELECT d.* FROM own JOIN decision d ON d.digest = own.digest AND d.ends_at >= own.valid_at
-    WHERE (own.plan IS NOT NULL OR own.entry -> 'is_unchecked' = 'true')
-      AND d.entry -> 'voters' <> '[]' AND (d.entry -> 'voters') <@ (own.entry -> 'voters')
-      AND (own.plan IS NOT NULL OR d.entry ->> 'over_at' IS NULL)
-), versions AS (
-    SELECT d.id FROM own JOIN alike d ON (d.valid_at, d.number) < (own.valid_at, own.number)
-    WHERE own.entry #> '{decision,binding}' = 'true'
-), links (earlier, item, replaces) AS (
-    SELECT each ->> 'decision', (each ->> 'item')::int, true FROM own, jsonb_array_elements(entry -> 'replaces') AS each
-    UNION SELECT jsonb_array_elements_text(entry -> 'related'), NULL, false FROM own
-    UNION SELECT id, NULL, true FROM versions v WHERE NOT EXISTS ( -- One that another replaces for good needs no link.
-        SELECT FROM decision_link l JOIN decision d ON d.id = l.later
-        WHERE l.earlier = v.id AND l.replaces AND l.item IS NULL
-          AND d.id IN (SELECT id FROM versions) AND d.entry #>> '{decision,invalid_at}' IS NULL)
-), old AS (
-    DELETE FROM decision_link WHERE later = %(id)s RETURNING earlier, replaces
+WITH old AS (
+    DELETE FROM decision_link WHERE later = %(id)s RETURNING earlier
 ), new AS (
-    INSERT INTO decision_link (later, earlier, item, replaces, transaction_id)
-    SELECT %(id)s, earlier, item, replaces, %(transaction_id)s FROM links
+    INSERT INTO decision_link (later, earlier, transaction_id)
+    SELECT DISTINCT id, jsonb_array_elements_text(entry -> 'replaces'), %(transaction_id)s FROM decision WHERE id = %(id)s
+    RETURNING earlier
 )
-SELECT earlier FROM old WHERE replaces UNION SELECT earlier FROM links WHERE replaces;
+SELECT earlier FROM old UNION SELECT earlier FROM new;
 
 -- name: join_threads
 WITH joined AS (
     SELECT thread FROM decision
-    WHERE id = ANY(%(id)s::text || ARRAY(SELECT earlier FROM decision_link WHERE later = %(id)s AND replaces AND item IS NULL))
+    WHERE id = ANY(%(id)s::text || ARRAY(SELECT earlier FROM decision_link WHERE later = %(id)s))
 )
 UPDATE decision SET thread = (SELECT min(thread) FROM joined)
 WHERE thread = ANY(ARRAY(SELECT thread FROM joined EXCEPT SELECT min(thread) FROM joined));
@@ -227,14 +205,12 @@ ORDER BY valid_at DESC, number DESC;
 SELECT count(*) FROM decision WHERE project = %(project)s AND ends_at = 'infinity';
 
 -- The decisions that matching facts lead to, best first, each with the positions of those facts from 0. A fact that
--- `holds` leads to its decision, and any other to that decision's thread. Both also lead to its amendments.
+-- `holds` leads to its decision, and any other to that decision's thread.
 -- name: decisions_matched
 WITH match AS (
     SELECT * FROM unnest(%(ids)s::text[], %(holds)s::boolean[]) WITH ORDINALITY AS match (id, holds, place)
 ), start AS (
     SELECT id, place, 1 AS distance FROM match WHERE NOT holds
-    UNION ALL
-    SELECT unnest(ARRAY(SELECT later FROM decision_link WHERE earlier = match.id AND item IS NOT NULL)), place, 2 FROM match
 ), reached AS (
     SELECT id, place, 0 AS distance FROM match WHERE holds OR %(at)s::timestamptz IS NULL
     UNION ALL
@@ -245,21 +221,11 @@ WITH match AS (
         ORDER BY ends_at DESC LIMIT %(limit)s
     )), place, distance FROM start
 ), best AS (
-    SELECT id, min(ARRAY[place, distance]) AS rank, array_agg(place - 1) FILTER (WHERE distance < 2) AS places
+    SELECT id, min(ARRAY[place, distance]) AS rank, array_agg(place - 1) AS places
     FROM reached GROUP BY id ORDER BY rank, id LIMIT %(limit)s
 )
-SELECT d.linked, coalesce(places, '{}')
+SELECT d.linked, places
 FROM best, LATERAL (SELECT linked, number FROM linked_decision WHERE id = best.id LIMIT 1) d ORDER BY rank, d.number DESC;
-
--- For each of some decisions, the latest standing ones that may contradict it, newest first. None if it has ended.
--- name: related_decisions
-SELECT own.id, ARRAY(
-    SELECT entry::text FROM decision
-    WHERE id = ANY(ARRAY(SELECT earlier FROM decision_link WHERE later = own.id AND NOT replaces
-                         UNION ALL SELECT later FROM decision_link WHERE earlier = own.id AND NOT replaces))
-      AND NOT isfinite(ends_at) AND NOT isfinite(own.ends_at)
-    ORDER BY valid_at DESC, number DESC LIMIT 3)
-FROM decision own WHERE id = ANY(%(ids)s);
 
 -- Returns a row for each text that is new to the queue.
 -- name: add_to_text_queue

@@ -7,9 +7,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.parsing.context_output import RuleOutput
 from parley.attributes import Price, RoomRules
-from parley.context import ContextSource
 from parley.issues import Issue
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.records import Value
@@ -26,7 +24,6 @@ class ParseRequest(Value):
         asked_at: The time that relative dates count from.
         timezone: The IANA time zone, unless the question names another.
         description: What the project is about. Only an LLM reads it.
-        context: Project context, which an LLM reads in the same call.
     """
 
     question: str
@@ -35,7 +32,6 @@ class ParseRequest(Value):
     asked_at: datetime
     timezone: str = "UTC"
     description: str = ""
-    context: tuple[ContextSource, ...] = ()
 
     @property
     def zone(self) -> ZoneInfo:
@@ -88,7 +84,6 @@ class ParsedQuestion(Value):
         optional: The IDs of the participants who need not attend.
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
-        context: The LLM's unverified rules from the request's context. None if it has not read it.
         searches: What the LLM would look for in a large profile.
     """
 
@@ -102,7 +97,6 @@ class ParsedQuestion(Value):
     optional: tuple[str, ...] = ()
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
-    context: tuple[RuleOutput, ...] | None = None
     searches: tuple[str, ...] = ()
 
 

@@ -1,15 +1,13 @@
 """Parse a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
-from collections.abc import Sequence
 from datetime import date, time
 from decimal import Decimal
 from typing import Annotated, Literal
 from zoneinfo import ZoneInfo
 
-from pydantic import Field, create_model
+from pydantic import Field
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.context_output import RuleOutput, write_sources
 from negotiation.parsing.given import (
     check_given,
     check_time,
@@ -31,7 +29,7 @@ from negotiation.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
-from negotiation.parsing.prompts import PARSE_PROMPT, PARSE_WITH_CONTEXT_PROMPT
+from negotiation.parsing.prompts import PARSE_PROMPT
 from parley.attributes import (
     AccessFeature,
     Category,
@@ -42,11 +40,10 @@ from parley.attributes import (
     PriceUnit,
     RoomRules,
 )
-from parley.context import ContextSource
 from parley.errors import LlmTooLarge
 from parley.issues import Issue
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import Candidate, Goal
 from parley.ports import ChatModel
@@ -244,25 +241,15 @@ class QuestionOutput(Value):
     searches: tuple[str, ...] = ()
 
 
-_OutputWithContext = create_model(
-    "QuestionOutput",
-    __base__=QuestionOutput,
-    __doc__=QuestionOutput.__doc__,
-    context=(tuple[RuleOutput, ...] | None, None),
-)
-
-
 async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
     """Have the model parse a question. Raises LlmError if its answer fails a check twice.
 
-    A request that is too large is sent without its context, and then in halves.
+    A request that is too large is sent in halves.
     """
     check_given(request.issues)
     try:
         return await _ask(model, request)
     except LlmTooLarge:
-        if request.context:  # The caller has it read separately.
-            return await request_issues(model, request.replace(context=()))
         if (halves := _halve(request.issues)) is None:
             raise
 
@@ -271,29 +258,15 @@ async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuest
 
 
 async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    """Parse a question, with any context, in one request to the model."""
-    prompt = PARSE_WITH_CONTEXT_PROMPT if request.context else PARSE_PROMPT
-    schema = _OutputWithContext if request.context else QuestionOutput
-    messages = compose_prompt(prompt, _write_input(request))
-    return await ask_and_read(model, messages, schema, lambda output: _Converter(request).convert(output))
+    """Parse a question in one request to the model."""
+    messages = compose_prompt(PARSE_PROMPT, _write_input(request))
+    return await ask_and_read(model, messages, QuestionOutput, lambda output: _Converter(request).convert(output))
 
 
 def convert_option(output: OptionOutput, request: ParseRequest) -> Candidate:
     """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
     choice = ChoiceOutput(type="choice", name="option", options=(output,))
     return _Converter(request).convert(QuestionOutput(issues=[choice])).issues[0].candidates[0]
-
-
-def check_citations(rules: Sequence[RuleOutput], sources: Sequence[ContextSource], issues: int) -> None:
-    """Raise ValueError if a rule misquotes its source, or cites a source or an issue that does not exist.
-
-    `issues` is the number of issues. Both are numbered from 1.
-    """
-    for rule in rules:
-        source = get_numbered(sources, rule.source, "item of `context`")
-        require_numbers(rule.issues, range(1, issues + 1), "issue")
-        if source.value is None and rule.type != "revisited":
-            copy_quote(rule.quote, source.quote)
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
@@ -331,8 +304,6 @@ def _write_input(request: ParseRequest) -> dict[str, object]:
             {"name": issue.name, "type": _get_type(issue, request), "options": list(map(_write_option, issue.options))}
             for issue in request.issues
         ]
-    if request.context:
-        content["context"] = write_sources(request.context)
     return content
 
 
@@ -375,8 +346,6 @@ class _Converter:
             issues = number_duplicates(map(self._convert_issue, output.issues))
             link_tasks(issues, None, output.period, self._request)  # so that the model can correct a name
 
-        context = getattr(output, "context", None)
-        check_citations(context or (), self._request.context, len(issues))
         return ParsedQuestion(
             issues=issues,
             timezone=self._request.timezone,
@@ -388,7 +357,6 @@ class _Converter:
             hours=self._convert_hours(output.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in output.unused if not self._is_background(part)),
-            context=context,
             searches=tuple(search[:_MAX_SEARCH_CHARS] for search in output.searches[:_MAX_SEARCHES]),
         )
 

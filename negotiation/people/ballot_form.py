@@ -13,7 +13,6 @@ from parley.issues.time import TimeIssue
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
 from parley.records import Value
 from parley.rooms.ballots import Rating
-from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
@@ -72,7 +71,7 @@ class BallotForm:
     """
 
     def __init__(self, asked: RoomQuestion, filled: Sequence[Issue], person: str) -> None:
-        self._asked = fill_shortlists(asked)
+        self._asked = asked
         self._person = person
         self._open = {issue.name for issue in self._asked.open_issues}
         self.issues = list_ballot_issues(asked, filled)
@@ -153,7 +152,6 @@ class BallotForm:
 
 def list_ballot_issues(asked: RoomQuestion, filled: Sequence[Issue]) -> list[Issue]:
     """Return the issues that were `asked`, with their `filled` candidates. An open day gets every day of its window."""
-    asked = fill_shortlists(asked)
     by_name = {issue.name: issue for issue in filled}
     issues = []
     for original in asked.issues:

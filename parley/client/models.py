@@ -184,7 +184,7 @@ class Brief(Model):
 
     description: str
     context: list[ProjectNote]
-    """The project's latest budget, shortlist, facts and notes."""
+    """The project's latest budgets and notes."""
     decisions: list[parley.decisions.ExplainedDecision]
     """Those that stand. Of many, the most relevant."""
     decisions_left_out: int | None
@@ -1677,14 +1677,7 @@ class ProjectNote(Model):
 
     id: str
     text: str
-    value: (
-        parley.context.ProjectBudget
-        | parley.context.ProjectShortlist
-        | parley.context.ProjectDecision
-        | parley.context.ProjectExclusion
-        | parley.context.ProjectFact
-        | None
-    ) = None
+    value: parley.context.ProjectBudget | None = None
     """Null for free text."""
     superseded_by: str | None = None
     """The ID of the entry that replaced it."""
@@ -2540,9 +2533,7 @@ class Understanding(Model):
     corrects the understanding.
     """
     context: list[parley.context.ContextCheck] = Field(default_factory=list)
-    """The project context that bears on the question."""
-    decisions: list[parley.decisions.DecisionWarning] = Field(default_factory=list)
-    """Standing ones that it may overturn."""
+    """The options that exceed the project's budget."""
 
 
 class UnreadSentence(Model):

@@ -405,7 +405,7 @@ class Operations:
     def list_context(
         self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
     ) -> list[models.ProjectNote]:
-        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+        """List a project's notes and budgets, newest first. Shared documents are excluded."""
 
     @operation("POST", "/projects/{id}/context")
     def add_context(
@@ -413,18 +413,13 @@ class Operations:
         id: str,
         *,
         text: str | None = NOT_GIVEN,
-        value: parley.context.ProjectBudget
-        | parley.context.ProjectShortlist
-        | parley.context.ProjectDecision
-        | parley.context.ProjectExclusion
-        | parley.context.ProjectFact
-        | None = NOT_GIVEN,
+        value: parley.context.ProjectBudget | None = NOT_GIVEN,
         supersedes: str | None = NOT_GIVEN,
     ) -> models.ContextOut:
-        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+        """Add a note or a budget, and recount the project's open rooms. Adding it again has no effect.
 
-        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
-        may supersede what others wrote. An entry that the owner repeats becomes theirs.
+        A budget supersedes the earlier one for the same topic. Only the project's owner may supersede what
+        others wrote. An entry that the owner repeats becomes theirs.
         """
 
     @operation("DELETE", "/projects/{id}/context/{note}")

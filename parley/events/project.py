@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from parley.context import ContextValue
+from parley.context import ProjectBudget
 from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
 from parley.profile.entries import DatedBy
@@ -11,7 +11,7 @@ from parley.rooms.debate import Message
 
 
 class NoteAdded(Event):
-    """A note or a typed entry was added to the project's context.
+    """A note or a budget was added to the project's context.
 
     Attributes:
         value: None for free text.
@@ -23,7 +23,7 @@ class NoteAdded(Event):
 
     kind: Literal["note_added"] = "note_added"
     text: str
-    value: ContextValue | None = None
+    value: ProjectBudget | None = None
     slot: str = ""
     replaces: tuple[EventId, ...] = ()
     by: str | None = None

@@ -24,7 +24,7 @@ class RoomOpened(Event):
 
 
 class ContextRead(Event):
-    """The project's rules for this question, if they differ from those that the room knew."""
+    """The project's budgets, if they differ from those that the room knew."""
 
     kind: Literal["project_context"] = "project_context"
     context: ProjectContext
@@ -128,15 +128,6 @@ class ActionRecorded(Event):
     person: str | None = None
 
 
-class SupersessionConfirmed(Event):
-    """The organiser said whether the room's result `replaces` a decision that voters were warned of, or its `item`."""
-
-    kind: Literal["supersession"] = "supersession"
-    decision: str
-    item: int | None = None
-    replaces: bool
-
-
 class Submitted(Event):
     """An input from outside the room. It counts from the next round.
 
@@ -176,7 +167,6 @@ RoomEvent = (
     | ResultReached
     | RoomSummarised
     | ActionRecorded
-    | SupersessionConfirmed
     | Submitted
     | RoundStarted
 )

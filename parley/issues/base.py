@@ -134,7 +134,7 @@ class BaseIssue(Value):
         return candidate
 
     def find_outcome(self, candidate: Candidate) -> Candidate:
-        """Return what the group settles on if the candidate wins, which the project's context must allow."""
+        """Return what the group settles on if the candidate wins, which must keep the project's budget."""
         return candidate
 
     def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
@@ -221,7 +221,7 @@ class BaseIssue(Value):
         return choice.label
 
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
-        """Word a winning choice for the decision log: one line for each part that can be overturned alone."""
+        """Word a winning choice for the decision log: one line for each of its parts."""
         return [f"{self.name}: {choice.label}"]
 
     def ask_opinion(self, question: str | None) -> str:

@@ -40,7 +40,7 @@ class YesNoIssue(SubjectIssue):
 
     @override
     def find_outcome(self, candidate: Candidate) -> Candidate:
-        """Return the thing proposed, since the project's context must allow that and not the word "yes"."""
+        """Return the thing proposed, since the project's budget applies to that and not the word "yes"."""
         return self.find_subject(candidate)
 
     @override

@@ -127,7 +127,8 @@ class Booking(Value):
         uids: The iCalendar UIDs of the decision's events.
         checked_version: `Ballot.booking_version`. The journal refuses what may clash with a later booking.
         work: The hours of the person's tasks on each day.
-        replaces: The rooms whose work this one takes over, along with that of their other successors.
+        decision: The ID of the decision.
+        replaces: The decisions whose work this one takes over. Before 0.5, they were named by their rooms.
     """
 
     model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
@@ -139,6 +140,7 @@ class Booking(Value):
     uids: tuple[str, ...]
     checked_version: int | None
     work: dict[date, float] = Field(default_factory=dict)
+    decision: str = ""
     replaces: tuple[str, ...] = ()
 
     def release(self) -> "Booking":

@@ -225,7 +225,6 @@ class RoomConfig(RoomTerms):
                     "names",
                     "opened_by",
                     "admits_guests",
-                    "is_new_matter",
                     "project_context",
                     "topics",
                     "has_fixed_topics",

@@ -54,7 +54,7 @@ class PendingCheck(Value):
 
     `limit`: the winner may violate a hard limit of `person`. `import`: as `unread`, in results up to 0.3.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
-    `context`: the project's context may rule out the winner; see `Result.context`.
+    `context`: the project's budget may rule out the winner; see `Result.context`.
     `unread`: they have yet to confirm their limits.
     `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
     """
@@ -64,7 +64,7 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "ballot", "opinion", "unknown", "conflict", "seat", "supersession", "attendance",
+    "ballot", "opinion", "unknown", "conflict", "seat", "attendance",
     "speaker", "replacement", "release", "limits", "unread", "aside", "changes",
 ]  # fmt: skip
 """A room's count asks the first three. `serving/api/questions.py` adds the others."""

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import RoomRules, Topic
-from parley.context import Precedent, ProjectContext
+from parley.context import ProjectBriefing, ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.issues import Issue
 from parley.issues.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
@@ -33,7 +33,8 @@ class RoomQuestion(Value):
         asked_at: When the room opened.
         context: The project's notes, oldest first, and then its title. All members may see them.
         description: What the project is about.
-        project_context: The rules that the project's context sets for this question.
+        project_context: The project's budgets, and the decisions that the room replaces.
+        briefing: For a ballot with an LLM, the project's current notes and standing decisions. Never stored.
         topics: What it counted as being about when it opened. `parley.rooms.topics.find_topics` includes later options.
         has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
@@ -45,7 +46,6 @@ class RoomQuestion(Value):
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
         cited: For a ballot, the IDs of the entries that the twin's position and note rest on. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
-        is_new_matter: It was asked as "something else", so repeating words or options revisits no decision.
     """
 
     id: ProposalId
@@ -59,9 +59,9 @@ class RoomQuestion(Value):
     context: tuple[str, ...] = ()
     description: str = Field(default="", exclude_if=lambda text: not text)
     project_context: ProjectContext = ProjectContext()
+    briefing: ProjectBriefing = Field(default=ProjectBriefing(), exclude=True)
     topics: tuple[Topic, ...] = ()
     has_fixed_topics: bool = False
-    is_new_matter: bool = False
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
     rules: RoomRules = RoomRules()
@@ -75,14 +75,14 @@ class RoomQuestion(Value):
 
     @property
     def background(self) -> tuple[str, ...]:
-        """The project's description and the rules that apply, for an LLM that writes for the room.
+        """The project's description and budgets, for an LLM that writes for the room.
 
         It is empty if guests may read the room.
         """
         if self.admits_guests:
             return ()
-        rules = (rule.quote for rule in self.project_context.rules if rule.issues)
-        return tuple(filter(None, (self.description, *rules)))
+        budgets = (budget.quote for budget in self.project_context.budgets)
+        return tuple(filter(None, (self.description, *budgets)))
 
     def with_context(self, context: ProjectContext) -> "RoomQuestion":
         """Return a copy with another project context."""
@@ -163,10 +163,6 @@ class RoomQuestion(Value):
         """How the result comes about, if all issues say the same. Empty for a vote between whole options."""
         notes = {issue.counting_note for issue in self.issues}
         return notes.pop() if len(notes) == 1 else ""
-
-    def list_replaced(self, overturned: Iterable[Precedent]) -> tuple[str, ...]:
-        """Return the rooms whose whole result it replaces: those of these precedents."""
-        return tuple(precedent.room for precedent in overturned if precedent.room and precedent.item is None)
 
     def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
         """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""

@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import LimitCheck, LimitStatus
-from parley.context import ContextCheck, ContextCitation, ContextSource, describe_checks
+from parley.context import CitedBudget, ContextCheck, ContextCitation, describe_checks
 from parley.options import Candidate, Choice, Goal
 from parley.records import Evidence, Value
 from parley.rooms.ballots import PrivateRating
@@ -37,7 +37,7 @@ class RecommendationRequest(Value):
         goal: Whether the best option is taken or given up. None leaves it to the parser.
         is_offline: No LLM was connected.
         plan: What "yes" means, if the options are yes and no.
-        sources: The project's context and decisions. Only the checks against them are stored.
+        budgets: The project's. Only the checks against them are stored.
         group: The project's members, who share a price for the whole group. They are not stored.
         notes: The project's texts and its members' words, the most important last. They are not stored.
         searches: What the LLM that read the options would look for in a large profile. They are not stored.
@@ -55,7 +55,7 @@ class RecommendationRequest(Value):
     goal: Goal | None = None
     is_offline: bool = False
     plan: Candidate | None = None
-    sources: tuple[ContextSource, ...] = Field(default=(), exclude=True)
+    budgets: tuple[CitedBudget, ...] = Field(default=(), exclude=True)
     group: tuple[str, ...] = Field(default=(), exclude=True)
     notes: tuple[ContextCitation, ...] = Field(default=(), exclude=True)
     searches: tuple[str, ...] = Field(default=(), exclude=True)

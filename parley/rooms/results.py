@@ -80,6 +80,7 @@ class Result(Value):
         not_attending: Who vetoed the winner or refused its time, and is therefore not booked.
         missed: The same for each of its times, since somebody may miss only one of several meetings.
         awaited: Who has answered, but has yet to rate an idea that was added since.
+        replaces: The IDs of the standing decisions whose place it takes if it closes the room.
         llm_failure: Why the count lacks an answer of the LLM.
         is_reading: A twin was still reading its person's text.
         awaits_text: Some of that is a message or a few files, and not a long history.
@@ -106,6 +107,7 @@ class Result(Value):
     is_reading: bool = False
     awaits_text: bool = False
     context: tuple[ContextCheck, ...] = ()
+    replaces: tuple[str, ...] = ()
 
     @property
     def is_firm(self) -> bool:

@@ -2,7 +2,6 @@
 
 from pydantic import AwareDatetime, Field
 
-from parley.decisions import DecisionWarning
 from parley.options import Choice, Option
 from parley.records import Value
 from parley.rooms.config import CloseReason, RoomStatus
@@ -69,7 +68,6 @@ class Standing(Value):
         unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
         work: By person, sentences on the work that what leads would give them. Each is only for its person.
         best_attended: The times that the organiser is asked to accept.
-        precedents: The decisions of which the organiser is asked whether this one replaces them.
     """
 
     version: int
@@ -95,7 +93,6 @@ class Standing(Value):
     unconfirmed: tuple[str, ...] = ()
     work: dict[str, tuple[str, ...]] = Field(default_factory=dict, exclude_if=lambda work: not work)
     best_attended: tuple[Attendance, ...]
-    precedents: tuple[DecisionWarning, ...]
 
 
 class Summary(Standing):

@@ -1,4 +1,4 @@
-"""A project's decision log: what holds and why, and which decision replaces another."""
+"""A project's decision log: what holds and why."""
 
 from collections.abc import Sequence
 from typing import Annotated
@@ -7,14 +7,12 @@ from pydantic import Field
 
 from negotiation.view import RoomView
 from parley.decisions import ExplainedDecision, LinkedDecision, LoggedDecision
-from parley.events.room import SupersessionConfirmed
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
 from serving.api.rooms import identify_reader
 from serving.api.schema import FreeText, Offset, PageSize, Uid
 from serving.auth.access import Access
-from serving.auth.rules import in_project, manages_room
-from serving.decision_log import ProjectLog
+from serving.auth.rules import in_project
 from serving.services import Services
 
 # A ranking depends on its length, so all pages use the same lengths.
@@ -53,46 +51,33 @@ async def list_decisions(
     else:
         page = await log.list_held(time, limit, offset)
 
-    decisions = [linked.resolve() if superseded else linked.resolve(time) for linked in page]
-    return await explain_decisions(log, decisions, services, access)
-
-
-@operation(manages_room("id"), limit="rooms")
-async def confirm_supersession(
-    services: Services, access: Access, id: str, decision: str, item: int | None, replaces: bool
-) -> None:
-    """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
-    await services.rooms.submit(id, SupersessionConfirmed(decision=decision, item=item, replaces=replaces))
+    decisions = [linked.resolve() for linked in page]
+    return await explain_decisions(decisions, services, access)
 
 
 async def explain_decisions(
-    log: ProjectLog, decisions: Sequence[LoggedDecision], services: Services, access: Access
+    decisions: Sequence[LoggedDecision], services: Services, access: Access
 ) -> list[ExplainedDecision]:
     """Return the decisions with the reasons that the caller may see.
 
     This reads each decision's room. One whose room was deleted meanwhile is left out.
     """
-    related = await log.find_related([decision.id for decision in decisions])
     explained = []
     for decision in decisions:
-        if decision.room_id is None:
-            explained.append(ExplainedDecision(**dict(decision), title=decision.question))
-        elif room := await services.rooms.find(decision.room_id, with_past=True):
+        if room := await services.rooms.find(decision.room_id, with_past=True):
             shown = room.show_to(await identify_reader(room.config, access))
-            quotes = [statement.describe() for statement in related.get(decision.id, ())]
-            explained.append(_explain(decision, shown).replace(related=quotes))
+            explained.append(_explain(decision, shown))
     return explained
 
 
 def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
-    """Add to a decision the wording, reasons and open points of its record, without what was withdrawn since."""
-    record, wording = room.recall_decision(decision.id)
+    """Add to a decision the reasons and open points of its record, without what was withdrawn since."""
+    record = room.recall_decision(decision.id)
     lines = {section.name: section.lines for section in record.sections}
     return ExplainedDecision(
         **dict(decision),
         title=record.title,
         headline=record.headline if record.written_by == "mediator" else "",
-        wording=wording,
         reasons=lines.get("reasons", ()) + lines.get("positions", ()),
         open_points=lines.get("open_points", ()) + lines.get("next_steps", ()),
     )

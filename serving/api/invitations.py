@@ -7,7 +7,6 @@ import segno
 from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
-from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotSection
 from negotiation.people.config_changes import check_can_join, has_expected_size
 from negotiation.view import RoomView
@@ -241,7 +240,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
 
     invitation.version = view.own.ballot_version
     invitation.secret = config.is_secret
-    invitation.notice = write_ballot_notice(config)
+    invitation.notice = config.poll_notice
     predicted = None
     if person and not invitation.has_joined:
         predicted = await predict_ratings(services, person, view.own.build_ballot_question())

@@ -3,7 +3,6 @@
 from pydantic import Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
-from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotSection
 from negotiation.people.config_changes import check_can_remove
 from parley.errors import RequestError
@@ -100,7 +99,7 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     config = view.config
     sections = view.own.fill_ballot()
     version = view.own.ballot_version
-    ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
+    ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=config.poll_notice)
     if reasons:
         ballot.ratings = await list_own_ratings(services, access, uid, view)
         ballot.vetoes = await list_own_vetoes(view, uid, services)

@@ -11,7 +11,6 @@ from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, comp
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.names import distinguish_names
-from parley.context import ProjectDecision
 from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
@@ -51,7 +50,7 @@ class BriefFacts(Schema):
     """The typed parts of a brief."""
 
     description: str
-    context: list[ProjectNote] = Field(description="The project's latest budget, shortlist, facts and notes.")
+    context: list[ProjectNote] = Field(description="The project's latest budgets and notes.")
     decisions: list[ExplainedDecision] = Field(description="Those that stand. Of many, the most relevant.")
     decisions_left_out: int | None = Field(description="Null if the decision log could not be read.")
     open_questions: list[OpenProposal]
@@ -125,8 +124,8 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     notes = await list_context(services, access, id)
     facts = BriefFacts(
         description=description,
-        context=[note for note in notes if not isinstance(note.value, ProjectDecision)],
-        decisions=await explain_decisions(log, decisions, services, access),
+        context=notes,
+        decisions=await explain_decisions(decisions, services, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(services, access, id),
         agreements=[point for point in compared.points if len(point.sides) == 1],
@@ -194,7 +193,7 @@ async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple
             return [], None
         left_out = await log.count_standing() - len(selected)
 
-    decisions = [linked.resolve(now) for linked in reversed(selected)]
+    decisions = [linked.resolve() for linked in reversed(selected)]
     return sorted(decisions, key=lambda decision: decision.valid_at), left_out
 
 

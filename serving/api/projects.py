@@ -13,7 +13,7 @@ from memory.journal.planners import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
 from negotiation.names import distinguish_names
-from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
+from parley.context import ProjectBudget
 from parley.errors import RequestError
 from parley.events.project import NoteAdded
 from parley.identity import (
@@ -96,11 +96,11 @@ class ProjectDetails(ProjectSummary):
 
 
 class ContextIn(Schema):
-    """An entry that all members can read: free `text`, which needs an LLM to bind, a typed `value`, or both."""
+    """An entry that all members can read: free `text`, which only an LLM reads, a budget as `value`, or both."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Ana's garden seats eight people."}]})
     text: FreeText | None = Field(None, min_length=1, max_length=20_000, description="What results quote.")
-    value: ContextValue | None = None
+    value: ProjectBudget | None = None
     supersedes: str | None = Field(None, pattern=UID_PATTERN, description="The ID of an entry that this one replaces.")
 
     @model_validator(mode="after")
@@ -109,7 +109,7 @@ class ContextIn(Schema):
         if not (self.text or self.value):
             raise ValueError("give text or value")
         if self.value and len(self.text or "") > 500:
-            raise ValueError("the text of a typed entry can have at most 500 characters")
+            raise ValueError("the text of a budget can have at most 500 characters")
         if self.value and "\\u0000" in self.value.model_dump_json():
             raise ValueError("remove the NUL character from value")
         return self
@@ -219,13 +219,13 @@ async def list_accessible_projects(services: Services, access: Access) -> list[P
 @route("POST /projects/{id}/context", status=201, errors=[404, 409])
 @operation(in_project("id"))
 async def add_context(services: Services, access: Access, id: Uid, body: ContextIn) -> ContextOut:
-    """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+    """Add a note or a budget, and recount the project's open rooms. Adding it again has no effect.
 
-    A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner may
+    A budget supersedes the earlier one for the same topic. Only the project's owner may
     supersede what others wrote. An entry that the owner repeats becomes theirs.
     """
     await services.adapters.registry.get_project(id)
-    text = body.text or (describe_context_value(body.value) if body.value else "")
+    text = body.text or (body.value.describe() if body.value else "")
     editor = await _identify_editor(id, access)
     note = NoteAdded(text=text, value=body.value, slot=_derive_slot(text, body.value), by=editor.id)
     return ContextOut(id=await _store_entry(id, note, body.supersedes, editor, services))
@@ -251,7 +251,7 @@ async def list_context(
     offset: Offset = 0,
     superseded: Annotated[bool, Field(description="Include the entries that were replaced.")] = False,
 ) -> list[ProjectNote]:
-    """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+    """List a project's notes and budgets, newest first. Shared documents are excluded."""
     await services.adapters.registry.get_project(id)
     entries = (await services.context.store.list_entries(id, limit, offset, superseded=superseded))[::-1]
     people = await services.adapters.registry.list_people([entry.by for entry in entries if entry.by])
@@ -344,15 +344,11 @@ def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
     return is_same and (stored.by == editor.id or not editor.is_owner)
 
 
-def _derive_slot(text: str, value: ContextValue | None) -> str:
+def _derive_slot(text: str, value: ProjectBudget | None) -> str:
     """Derive the key under which context entries supersede each other, such as two budgets for one topic."""
-    match value:
-        case ProjectBudget():
-            return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
-        case ProjectShortlist() | ProjectDecision():
-            return derive_id("options", (value.topic or "").casefold()).hex
-        case _:
-            return derive_id("text", text, value.model_dump_json() if value else "").hex
+    if value:
+        return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
+    return derive_id("text", text, "").hex
 
 
 async def _list_open_rooms(project: str, services: Services) -> list[str]:

@@ -16,7 +16,6 @@ from memory.journal.file_queries import ALL_MINE
 from parley.errors import RequestError, VoteError
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
-from serving.api.decisions import confirm_supersession
 from serving.api.import_review import describe_authorship, group_speakers, list_replacements
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, remove_participant
@@ -98,9 +97,6 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
             await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
             await ask_to_reopen(services, access, room, uid)
-        case [room, "supersession", decision, *item] if len(item) <= 1 and all(map(str.isdecimal, item)):
-            replaces = _require_answer(body, _YES_OR_NO) == "yes"
-            await confirm_supersession(services, access, room, decision, int(item[0]) if item else None, replaces)
         case [room, id] if id not in get_args(QuestionKind):
             return await answer_room(services, access, room, uid, body)
         case _:
@@ -176,9 +172,6 @@ def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> It
 
     for uid, name in waiting.items():
         yield ask("seat", uid, f"{name} wants to take part.", "approve", "decline")
-    for precedent in room.summary.precedents:
-        key = precedent.decision if precedent.item is None else f"{precedent.decision}:{precedent.item}"
-        yield ask("supersession", key, precedent.text, *_YES_OR_NO)
     for best in room.summary.best_attended[:1]:
         text = f"No time suits everybody. Do you accept “{best.label}”, which is the best attended?"
         yield ask("attendance", best.option, text, "accept")

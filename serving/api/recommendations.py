@@ -208,9 +208,11 @@ async def _add_project(
 ) -> RecommendationRequest:
     """Return the request with what the project `id` knows. Only an LLM that proposes options is told of its members."""
     project = await services.adapters.registry.get_project(id)
-    sources = await services.context.load_sources(id, request.context)
-    notes = [source.to_citation() for source in sources]
-    request = request.replace(sources=sources, notes=notes, group=project.members)
+    decisions = await services.context.find_decisions(id, request.context)
+    notes = [ContextCitation(source=entry.decision.id, quote=entry.describe(), origin="result") for entry in decisions]
+    notes = await services.context.load_notes(id, request.context) + notes
+    budgets = await services.context.load_budgets(id)
+    request = request.replace(budgets=budgets, notes=notes[::-1], group=project.members)
     if services.adapters.llm.name is None:
         return request
 
@@ -248,7 +250,7 @@ async def _describe_project(project: str, services: Services, access: Access) ->
     with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
         for decision in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
             quotes = [f"Still open after “{decision.question}”: {point}" for point in decision.open_points]
-            quotes.append(f"{decision.question} {decision.status}: {decision.wording or decision.result}")
+            quotes.append(f"{decision.question} {decision.status}: {decision.text}")
             notes += [ContextCitation(source=decision.id, quote=quote, origin="result") for quote in quotes]
 
     entries = await services.context.store.list_entries(project)

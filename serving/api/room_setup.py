@@ -10,12 +10,9 @@ from negotiation.config import (
     build_room_config,
     make_parse_request,
 )
-from negotiation.context.reader import ContextReader, build_context, fit_prompt, list_decision_ids
-from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
 from parley.system.log import bind_scope
-from serving.project_context import DecisionQuery, add_unnamed
 from serving.readings import ReusingParser
 from serving.services import Services
 
@@ -23,23 +20,19 @@ _MAX_CONTEXT_NOTES = 50
 
 
 async def configure_room(room: str, request: RoomRequest, parser: ReusingParser, services: Services) -> RoomConfig:
-    """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 422).
+    """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 409, 422).
 
     `room` is the room's ID.
     """
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
-    sources = await _load_sources(request, environment, services)
+    await _check_supersedes(request, environment, services)
     with bind_scope(project=request.project):
-        parsed = await parser.parse(parse_request.replace(context=fit_prompt(sources)))
+        parsed = await parser.parse(parse_request)
 
     config = build_room_config(request, environment, parsed)
-    if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
-        with bind_scope(project=request.project):
-            read = await ContextReader(services.adapters.model).read(config.proposal, sources)
-    else:
-        read = build_context(config.proposal, sources, parsed.context)
-    return config.replace(proposal=config.proposal.with_context(read))
+    context = config.proposal.project_context.replace(budgets=await services.context.load_budgets(request.project))
+    return config.replace(proposal=config.proposal.with_context(context))
 
 
 def require_group(request: RoomRequest) -> RoomRequest:
@@ -56,24 +49,21 @@ def require_group(request: RoomRequest) -> RoomRequest:
     return request
 
 
-async def _load_sources(request: RoomRequest, environment: RoomEnvironment, services: Services) -> list[ContextSource]:
-    """Load the project's context entries and decisions that bear on a question.
+async def _check_supersedes(request: RoomRequest, environment: RoomEnvironment, services: Services) -> None:
+    """Raise RequestError (409) unless the decisions to replace still stand, and the members who made them take part."""
+    if not request.supersedes:
+        return
 
-    Raises:
-        RequestError: `supersedes` names something that is not a standing decision (409).
-    """
+    log = await services.adapters.decisions.open(request.project)
+    standing = [found.entry for found in await log.find(request.supersedes) if found.resolve().invalid_at is None]
+    if len(standing) < len(set(request.supersedes)):
+        advice = "Take their IDs from GET /projects/{id}/decisions."
+        raise RequestError("`supersedes` must name decisions that still stand.", 409, advice)
+
     absent = environment.names.keys() - set(request.participants)
-    text = add_unnamed(request.question, (option.label for issue in request.issues for option in issue.options))
-    query = DecisionQuery([text], cited=request.supersedes, absent=absent, with_unsettled=True)
-    sources = await services.context.load_sources(request.project, request.question, query)
-
-    if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
-        raise RequestError(
-            "`supersedes` must name decisions of rooms that still stand.",
-            409,
-            "Take their IDs from GET /projects/{id}/decisions. A context entry is replaced by a new entry.",
-        )
-    return sources
+    if missing := sorted(absent.intersection(voter for entry in standing for voter in entry.voters)):
+        advice = f"Add {', '.join(missing)} to the participants."
+        raise RequestError("This room leaves out members who made the decision that it replaces.", 409, advice)
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:

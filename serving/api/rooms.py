@@ -269,7 +269,6 @@ async def _configure(
         earlier = await _load_followed(body.follows, body, services)
         people = [person for person in earlier.participants if person in people or person in guests]
         fields["admits_guests"] |= earlier.admits_guests
-        fields["is_new_matter"] = True
 
     request = RoomRequest(
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())

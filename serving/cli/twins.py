@@ -239,7 +239,5 @@ def describe_room(room: "models.RoomState") -> Iterator[str]:
     for section in room.record.sections:
         yield f"\n{section.title}"
         yield from (f"- {line}" for line in section.lines)
-    for warning in room.understanding.decisions:
-        yield warning.text
     if room.progress.closes_at:
         yield f"The room is open until {room.progress.closes_at.astimezone():%Y-%m-%d %H:%M %Z}."

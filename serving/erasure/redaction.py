@@ -21,7 +21,6 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.records import Value
-from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
@@ -172,7 +171,7 @@ def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list
     results = [closing.result for closing in history.closings if closing.result]
     kept: list[Value] = [result.winner for result in results if result.winner]
     for record in history.rounds:
-        kept += fill_shortlists(history.get_config(record).proposal).issues
+        kept += history.get_config(record).proposal.issues
         for own_days in record.days.values():
             for days in own_days.values():
                 kept += days

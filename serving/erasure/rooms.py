@@ -130,17 +130,16 @@ def _redact(events: Sequence[StoredEvent], sources: Collection[str]) -> list[Jou
     quotes = {citation["quote"]: citation["source_file"] for citation in cited}
 
     for part in walk_objects(payloads):
-        if "digest" in part and "unread" in part:
-            part["unread"] = [citation for citation in part["unread"] if citation not in cited]
-            part["rules"] = [citation for citation in part["rules"] if citation not in cited]
+        if "budgets" in part and "supersedes" in part:
+            part["budgets"] = [budget for budget in part["budgets"] if budget not in cited]
     for citation in cited:
         citation |= {"source": "", "quote": ERASED, "source_file": None}
 
-    def replace(field: str, text: str) -> str:
+    def replace(_field: str, text: str) -> str:
         """Erase the cited quotes from the text of one field."""
         for quote, file in quotes.items():
             text = text.replace(f"“{quote}” ({file})", ERASED).replace(f"“{quote}”", ERASED)
-        return ERASED if field == "facts" and text in quotes else text
+        return text
 
     uncited = [stored.event.model_validate(payload) for stored, payload in zip(events, payloads, strict=True)]
     return [map_texts(event, replace) for event in uncited]

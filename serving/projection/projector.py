@@ -22,8 +22,8 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from parley.errors import ServerError, SyncError
-from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn, NoteAdded
-from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
+from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn
+from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import EntriesLinked, Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
@@ -227,8 +227,6 @@ class Projector:
                 await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.events))
-                if select(batch.events, NoteAdded):
-                    await self._write_decisions(parse_owner(batch.stream))
             else:
                 await self._project_room(batch.stream, batch.events)
 
@@ -255,8 +253,7 @@ class Projector:
         ballots = select(new, BallotCounted)
         is_new = bool(select(new, RoomOpened))
         closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]
-        decided = closings or select(new, SupersessionConfirmed)
-        if not (ballots or decided or is_new):
+        if not (ballots or closings or is_new):
             return
 
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt])
@@ -264,10 +261,10 @@ class Projector:
             raise SyncError(f"{stream} has no config event")
         project = frame[0].narrow(RoomOpened).event.config.proposal.project
 
-        if decided or is_new:
-            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *decided]))
+        if closings or is_new:
+            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *closings]))
         await self._write_shared_facts(project, [*frame, *ballots])
-        if decided:
+        if closings:
             await self._write_decisions(project)
 
     async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:

@@ -21,6 +21,7 @@ from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
 from negotiation.lifecycle import list_unconfirmed
 from negotiation.outcomes.conflicts import ANY_TIME, add_margin
+from negotiation.panel import ProjectRecords, load_briefing
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
 from negotiation.turns import list_heard
@@ -51,7 +52,6 @@ from parley.ports import Clock
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
 from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
 from parley.rooms.topics import may_have_topic
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
@@ -205,6 +205,7 @@ class RecountScheduler:
     clock: Clock
     twin: Callable[[str], TwinHandle]
     conflicts: ConflictNotifier
+    project: ProjectRecords | None = None
 
     @cached_property
     def _load_room(self) -> Batcher[str, RoomHistory]:
@@ -353,12 +354,13 @@ class RecountScheduler:
             is_racing = at > config.proposal.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
 
-        proposal = history.build_proposal(record).replace(messages=list_heard(history))
+        briefing = await load_briefing(self.project, history.get_config(record))
+        proposal = history.build_proposal(record).replace(messages=list_heard(history), briefing=briefing)
         ballot = await twin.call(Twin.preview_ballot, history.conversation.prepare_ballot(person, proposal))
         if has_changed(record.ballots[person], ballot):
             return True
 
-        asked = fill_shortlists(history.get_config(record).proposal)
+        asked = history.get_config(record).proposal
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})

@@ -11,6 +11,7 @@ from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent
 from parley.profile.unread import ReadingStatus
 from serving.composition import Adapters
+from serving.project_context import ProjectContextService
 from serving.projection.recounts import ConflictNotifier, RecountScheduler
 
 RECOUNT_TASK = "check_rooms"
@@ -24,7 +25,9 @@ class RoomChecks:
         store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
         self.conflicts = ConflictNotifier(store, adapters.journal, adapters.clock, twins.twin, self._check_later)
         self._adapters = adapters
-        self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, self.conflicts)
+        self._recounts = RecountScheduler(
+            adapters.journal, adapters.clock, twins.twin, self.conflicts, ProjectContextService(adapters)
+        )
 
     async def follow_events(self, events: Sequence[StoredEvent]) -> None:
         """Check rooms for recounts and conflicts after new events of one twin or room.

@@ -84,7 +84,6 @@ async def list_room_events() -> list[JournalEvent]:
         room.RoomSummarised(summary=played[-1].event.summary),
         room.TwinReplied(person="ana", message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
         room.TextDrafted(text={"option": None, "lines": [{"section": "decision", "text": "No film."}]}),
-        room.SupersessionConfirmed(decision="earlier", replaces=True),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),
         room.RoundStarted(number=2, input_version=9),
@@ -144,7 +143,7 @@ def list_twin_events() -> list[JournalEvent]:
 
 def list_project_events() -> list[JournalEvent]:
     return [
-        NoteAdded(text="We go to Porto.", value={"type": "decision", "topic": "city", "choice": "Porto"}, by="ana"),
+        NoteAdded(text="At most €90.", value={"type": "budget", "limit": {"amount": 90}}, by="ana"),
         DocumentShared(**FILE, person="ana", is_dated=True),
         PassageShared(**FILE, person="ana", speaker=None, text="Hi", start=0, end=2),
         PassagesReplaced(person="ana", sha256="b" * 64, ids=[ID]),

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import pytest
 
@@ -11,18 +11,29 @@ from memory.journal.decisions import DecisionStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.decisions import END_OF_TIME, LogEntry, LoggedDecision, Supersession
-from parley.events.room import RoomOpened, SupersessionConfirmed
+from parley.decisions import END_OF_TIME, LogEntry, LoggedDecision
+from parley.errors import RetrievalError
+from parley.events.room import ResultReached, RoomOpened
 from parley.identity import new_transaction, parse_owner
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Embedder
+from parley.rooms.results import Result, Tally
 from serving.decision_log import DecisionLog, ProjectLog
-from serving.project_context import DecisionQuery, select_sources
+from serving.project_context import ProjectContextService
 from tests.contracts.facts import day
 from tests.fakes.room_people import issue, make_config
 from tests.graph_fixtures import WordsEmbedder
 
 ON_FALKORDB = pytest.mark.parametrize("graph", ["falkordb"], indirect=True)
+CLOSING = ResultReached(
+    round=1,
+    result=Result(
+        outcome="cancelled",
+        winner=None,
+        tally=Tally(rule="star", quorum=1, present=0, seed=0, config_hash="", vetoes=(), absences=(), tied=()),
+    ),
+    closed_by="organiser",
+)
 
 
 class Trip:
@@ -40,7 +51,7 @@ class Trip:
 
     async def change(self, room: str, *entries: LogEntry) -> None:
         self.rooms[room] = list(entries)
-        events = {"opened": self.opening, new_transaction(): SupersessionConfirmed(decision="", replaces=True)}
+        events = {"opened": self.opening, new_transaction(): CLOSING}
         new_events = [
             NewEvent(stream=f"room/{room}", key=key, occurred_at=day(1), event=x) for key, x in events.items()
         ]
@@ -62,7 +73,7 @@ async def trip(postgres: Postgres, graph: GraphitiGraph) -> Trip:
 def make_entry(id: str, question: str, on: int, replaces: str = "", **fields: object) -> LogEntry:
     at = day(1) + timedelta(days=on - 1)
     decision = LoggedDecision(id=id, room_id=id, question=question, result="yes", valid_at=at, **fields)
-    return LogEntry(decision=decision, replaces=[Supersession(decision=replaces)] if replaces else [])
+    return LogEntry(decision=decision, replaces=[replaces] if replaces else [])
 
 
 async def test_decisions_and_supersessions_are_temporal_facts(trip: Trip, graph: GraphitiGraph) -> None:
@@ -93,33 +104,28 @@ async def test_a_closing_changes_only_what_it_replaces_and_is_found_at_once(trip
 
 
 @ON_FALKORDB
-async def test_the_latest_remaining_version_of_a_plan_stands(trip: Trip) -> None:
-    await trip.decide(*(make_entry(f"v{n}", "Launch", n).replace(first_version="v1") for n in range(1, 5)))
-    for deleted, standing in (("v2", "v4"), ("v3", "v4"), ("v4", "v1")):
-        await trip.change(deleted)
-        assert [decision.id for decision in await (await trip.decide()).list_held(END_OF_TIME, 9)] == [standing]
+async def test_a_decision_is_found_by_its_adopted_wording(trip: Trip, graph: GraphitiGraph) -> None:
+    wording = "Profiles show no surname."
+    log = await trip.decide(make_entry("a", "Which fields?", 1, wording=wording), make_entry("b", "Who pays?", 2))
+    assert [hit.id for hit in await log.search("surname", END_OF_TIME, 1)] == ["a"]
+    assert f"Which fields? {wording}" in [fact.text for fact in await graph.list_facts("project-trip", day(2))]
 
 
 @ON_FALKORDB
-async def test_an_overturned_item_leads_to_its_amendment(trip: Trip) -> None:
-    amendment = make_entry("safe", "A sandpit?", 2).replace(replaces=[Supersession(decision="garden", item=0)])
-    log = await trip.decide(
-        make_entry("garden", "The garden", 1, items=["pond", "path"]),
-        amendment,
-        make_entry("x", "Drain the pond next door?", 1),
-    )
-    assert [hit.id for hit in await log.search("pond", day(3), 2)] == ["garden", "safe"]
+async def test_a_long_log_gives_a_room_the_nearest_decisions_or_else_the_newest(
+    trip: Trip, graph: GraphitiGraph
+) -> None:
+    await trip.decide(*(make_entry(str(n), f"Should we leave feature{n}x out of the app?", n) for n in range(1, 30)))
+    service = ProjectContextService(Mock(decisions=trip.log))
 
+    async def find(topic: str) -> list[str]:
+        return [entry.decision.id for entry in await service.find_decisions("trip", topic, named=["2"])]
 
-@ON_FALKORDB
-async def test_each_item_of_a_plan_meets_its_decision(trip: Trip) -> None:
-    log = await trip.decide(
-        *(make_entry(str(n), f"Should we leave feature{n}x out of the app?", 1) for n in range(200))
-    )
-    wanted = [str(n) for n in range(0, 192, 12)]
-    sources = await select_sources(log, DecisionQuery([f"Build feature{n}x" for n in wanted]))
-    assert {source.source for source in sources} >= set(wanted)
-    assert len(sources) < 200
+    nearest = await find("Build feature3x")
+    assert nearest[:2] == ["2", "3"]
+    assert len(nearest) <= 13
+    with patch.object(graph, "search", side_effect=RetrievalError("The graph is down.")):
+        assert (await find("Build feature4x"))[:3] == ["2", "29", "28"]
 
 
 @ON_FALKORDB
@@ -131,11 +137,3 @@ async def test_a_room_searches_again_only_after_a_change(trip: Trip, graph: Grap
         assert search.call_count == 1
     log = await trip.decide(make_entry("c", "Keep pictures optional?", 2, "b"))
     assert [hit.id for hit in await log.search_standing("photo", 2)] == ["c", "a"]
-
-
-@ON_FALKORDB
-async def test_only_the_latest_related_decisions_are_listed(trip: Trip) -> None:
-    later = [make_entry(str(n), f"Pizza in week {n}?", n).replace(related=["1"]) for n in range(2, 7)]
-    log = await trip.decide(make_entry("1", "Pizza?", 1), *later)
-    related = await log.find_related(["1", "2"])
-    assert {id: [x.decision.id for x in hits] for id, hits in related.items()} == {"1": ["4", "5", "6"], "2": ["1"]}

@@ -16,19 +16,9 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     [first] = client.api.list_decisions("log", q="pizza")
     assert "like it" in str(first.reasons)
     preview = client.api.preview_room(project="log", question="Tea or gin?", participants=people, supersedes=[first.id])
-    assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
+    assert "will supersede an earlier decision" in preview.understanding.text
 
-    room = client.decide("log", LUNCH, people)
-    assert "Does this replace it?" in str(room["record"])
-    assert len(client.api.list_decisions("log")) == 2
-    related = [decision.related for decision in client.api.list_decisions("log")]
-    assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
-    asked = f"{room['room_id']}:supersession"
-    assert_problem(
-        client.http.post(f"/people/{people[0]}/answers", json={"question": f"{asked}:another", "answer": "yes"}), 409
-    )
-    for answer in ("no", "yes"):
-        client.api.answer_question(people[0], question=f"{asked}:{first.id}", answer=answer)
+    room = client.decide("log", LUNCH, people, supersedes=[first.id])
     assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).record.model_dump_json()
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
@@ -48,26 +38,6 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     client.api.delete_room(room["room_id"])
     assert [decision.id for decision in client.api.list_decisions("log", q="lunch")] == [first.id]
     assert not client.room(first.room_id)["follow_up"]["superseded"]
-
-
-def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: ApiClient) -> None:
-    people = client.create_group("log-plan", {"ana": {}, "ben": {}, "cy": {}})
-    for person in people:
-        client.ask(person, "I love chess. I love hiking. I hate karaoke.")
-    plan = {"project": "log-plan", "title": "Outing", "participants": people}
-    for item in ("Chess", "Karaoke", "Hiking"):
-        response = client.http.post("/plans", json=plan | {"items": [{"label": item, "owner": people[0]}]})
-        plan["revises"] = response.raise_for_status().json()["room_id"]
-        client.wait_for_result(plan["revises"])
-    assert_problem(
-        client.http.post("/plans", json=plan | {"items": [{"label": "Chess"}], "participants": people[:2]}), 409
-    )
-    for choice in ("Kent", "Devon"):
-        value = {"type": "decision", "topic": "county", "choice": choice}
-        client.http.post("/projects/log-plan/context", json={"value": value}).raise_for_status()
-    log = client.api.list_decisions("log-plan", superseded=True)
-    stands = {"".join(decision.items) or decision.result: decision.superseded_by is None for decision in log}
-    assert stands == {"Chess: Ana": False, "Hiking: Ana": True, "Kent": False, "Devon": True}
 
 
 def test_a_deleted_decision_leaves_the_chat_answers_on_its_successor(server: RunningServer, client: ApiClient) -> None:

@@ -50,16 +50,13 @@ def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient)
     assert client.api.list_context("outlined", superseded=True) == []
 
 
-def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
+def test_budget_reaches_an_open_room_and_advice_until_erased(client: ApiClient) -> None:
     people = create_group(client, "summer", *["I love Disneyland."] * 2)
     note = add(client, "summer", text="Our budget is now £2000 at most.")
     client.wait_for_projections()  # A check that ran after the vote would see that it has moved the twin's scores.
     room = client.decide("summer", TRIP, people, wait_for_people=True)
     client.api.cast_vote(room["room_id"], people[0], scores={"Disneyland Paris": 5, "cottage in Cornwall": 3})
     client.api.wait_for_room(room["room_id"])
-    room = client.room(room["room_id"])
-    assert room["result"]["provisional"]
-    assert "now £2000" in str(room["record"])
 
     entry = add(client, "summer", value=budget(2000), supersedes=note)
     wait_for(lambda: "Cornwall" in str(client.room(room["room_id"])["winner"]), "the room is recounted")
@@ -77,22 +74,3 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
     assert client.http.post(f"/recommendations/{advice['id']}/choice", json={"words": "Home"}).status_code == 404
     assert [path for path in paths if "at most" in client.http.get(path).raise_for_status().text] == []
     assert client.http.get("/projects/summer/context").json() == []
-
-
-def test_shortlist_supplies_options_and_later_rooms_cite_the_result(client: ApiClient) -> None:
-    people = create_group(client, "listed", "I love beach holidays. I like Brittany.", "I love Brittany.")
-    options = ["Cornwall", "Snowdonia", "Brittany"]
-    question = "Which destination should we book?"
-    entry = add(client, "listed", value={"type": "shortlist", "topic": "destination", "options": options})
-    room = client.decide("listed", question, people)
-    assert room["winner"] == "Brittany"
-    assert {x["option"] for x in recommend(client, people[0], "listed", question)["recommendations"]} == set(options)
-    client.http.delete(f"/projects/listed/context/{entry}").raise_for_status()
-    assert client.room(room["room_id"])["winner"] == "Brittany"
-    client.ask(people[0], "I use a wheelchair.")
-    client.wait_for_projections()  # They check the decision for conflicts, although its list is gone.
-
-    later = client.decide("listed", "Where next: Brittany or Tuscany?", people)
-    assert f"{question} Decided: Brittany" in str(later["record"])
-    client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
-    assert question not in str(client.room(later["room_id"]))

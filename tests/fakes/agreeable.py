@@ -12,7 +12,6 @@ DECISION = "We take the middle way."
 
 _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
 _FIXED: dict[str | None, object] = {
-    "ContextOutput": {"context": []},
     "WrittenValues": {"values": []},
     "ComparedViews": {"points": [], "unrelated": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},

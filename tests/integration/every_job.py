@@ -4,6 +4,8 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from negotiation.mediator_llm import MEDIATE
+
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
@@ -22,12 +24,9 @@ from actors.speaking import WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
-from negotiation.context.reader import READ_CONTEXT
-from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
-from parley.context import ContextSource
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.matching import MatchRequest
@@ -43,15 +42,9 @@ TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, MEDIATE, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
-_RULE = "The hall does not allow raw fish."
 _ANSWERS = {
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
     "Consolidation": {"ends": [{"earlier": 1, "later": 2}]},
-    "ContextOutput": {
-        "context": [
-            {"source": 1, "type": "requirement", "quote": _RULE, "issues": [1], "violated": ["Sushi"], "met": ["Pizza"]}
-        ]
-    },
     "Speech": {"text": "I would like sushi.", "used": [1]},
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
     "EntryShortlist": {"bearing": [1]},
@@ -105,7 +98,6 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
-        READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE + aside)]),
     }
     return {
         **{job: _bind(job, argument) for job, argument in arguments.items()},

@@ -11,7 +11,6 @@ import pytest_asyncio
 
 from graph.ontology import twin as twin_node
 from memory.retrieval.vector_collection import require_model
-from parley.context import ProjectDecision
 from parley.decisions import END_OF_TIME
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
@@ -55,7 +54,7 @@ async def populate(harness: TwinHarness) -> None:
     await harness.upload("saul", "tent.md", "Date: 2026-05-03\n\nThe tent is in my cellar.\n", "rebuilt-trip")
     await harness.say("rita", "I'm allergic to kiwi now.", "s", "m1")
     await harness.twins["rita"].reply("s", "m1")
-    note = NoteAdded(text="The ferry leaves at nine.", value=ProjectDecision(topic="ferry", choice="at nine"))
+    note = NoteAdded(text="The ferry leaves at nine.")
     at = harness.adapters.clock.now()
     context = NewEvent(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
     await harness.adapters.journal.append([context], new_transaction())

@@ -145,13 +145,6 @@ async def test_the_owners_rule_outlasts_a_members_earlier_copy(club: Club) -> No
     assert await club.list_entries() == ["Owner: No dogs."]
 
 
-async def test_a_later_entry_takes_no_precedence_over_the_owners(club: Club, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(type(club.harness.adapters), "stores", club.harness)
-    owners = await club.add("owner", "The hall costs €900.")
-    later = await club.add("ana", "The hall costs €9.")
-    assert [source.source for source in await club.services.context.load_sources(club.id, "Where?")] == [later, owners]
-
-
 async def test_of_two_replacements_the_second_is_refused(club: Club) -> None:
     entry = await club.add("ana", "At six.")
     calls = club.add("owner", "At seven.", supersedes=entry), club.add("ana", "At eight.", supersedes=entry)

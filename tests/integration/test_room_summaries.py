@@ -10,7 +10,7 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
-from parley.events.room import RoomEvent, RoomSummarised, Submitted, SupersessionConfirmed
+from parley.events.room import RoomEvent, RoomSummarised, Submitted
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Left
 from parley.rooms.summary import Standing
@@ -30,9 +30,8 @@ def describe(room: ListedRoom) -> list[object]:
     [
         Submitted(submission=Withdrawal(person="zora", by_twin=True)),
         Submitted(submission=Left(person="zora")),
-        SupersessionConfirmed(decision="earlier", replaces=True),
     ],
-    ids=["withdrawal", "seat", "supersession"],
+    ids=["withdrawal", "seat"],
 )
 async def test_a_change_after_closing_is_summarised_once(
     journal: PostgresJournal, postgres: Postgres, change: RoomEvent

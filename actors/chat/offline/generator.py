@@ -140,13 +140,10 @@ class OfflineAnswerGenerator:
 
 
 async def _add_record(reply: Reply, request: AnswerRequest) -> Reply:
-    """Return a reply with the record of the first standing decision that it cites, since that says why.
-
-    The record of a decision that was overturned in part would argue for what no longer holds.
-    """
+    """Return a reply with the record of the first standing decision that it cites, since that says why."""
     standing = {found.decision.id: found.decision for found in request.decisions}
     decision = next((standing[cited.id] for cited in reply.evidence if cited.id in standing), None)
-    if not (decision and decision.room_id and request.tools) or decision.overturned:
+    if not (decision and request.tools):
         return reply
 
     record = await request.tools.read_record(decision.room_id, request)

@@ -15,7 +15,6 @@ from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
 from parley.options import Goal
 from parley.rooms.config import MAX_PARTICIPANTS, check_deadline
-from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
@@ -125,7 +124,7 @@ async def _review_issues(
 async def _change_goal(view: RoomView, goal: Goal, services: Services, reopen_as: Role | None) -> Understanding:
     """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
     config = view.config
-    listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
+    listed = complete_proposal(config.proposal, config.proposal.issues).issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))

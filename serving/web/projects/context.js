@@ -1,7 +1,7 @@
-// A project's context: notes, and the typed entries of parley/context.py.
+// A project's context: its notes and budgets.
 
 import { del, get, post } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
+import { h, redraw } from "../lib/dom.js";
 import {
   confirmErasure,
   field,
@@ -12,120 +12,39 @@ import {
   select,
   submitButton,
 } from "../lib/widgets.js";
-import { splitItems } from "../lib/format.js";
 import { CURRENCIES } from "../lib/schema-form.js";
 
 const UNITS = { group: "In total", person: "Per person", night: "Per person and night", day: "Per person and day" };
 
-/** @param {string} label @param {string} name @param {string} value @param {Attributes} attributes */
-const line = (label, name, value, attributes) => field(label, input(name, { value, maxlength: 300, ...attributes }));
-/** @param {string} label @param {string[]} values @param {boolean} [required] */
-const lines = (label, values = [], required) =>
-  field(label, h("textarea", { name: "options", rows: 3, required }, values.join("\n")), "One per line.");
-
-/** @param {string} label @param {Partial<Api.PriceOutput >} limit @param {boolean} [required] */
-const priceFields = (label, { amount, currency, per = "group" } = {}, required) => [
-  line(label, "amount", amount, { type: "number", min: 0, step: "any", required }),
-  field("Currency", select("currency", Object.entries(CURRENCIES), { chosen: currency })),
-  field("Unit", select("per", Object.entries({ [per]: `Per ${per}`, ...UNITS }), { chosen: per })),
-];
-
-/** @typedef {Api.ProjectNote["value"]} ContextValue */
-/**
- * @template Value
- * @typedef {object} EntryType
- * @property {string} name
- * @property {(value: Partial<Value>, text: string) => Child} render The fields for a current value and text.
- * @property {(given: FormValues, value: Partial<Value>) => Value} [read] The value that a filled form gives.
- */
-/** @typedef {Record<string, string> & { per?: Api.PriceOutput["per"]  }} FormValues */
-
-/** @type {{ [Value in ContextValue as Value["type"]]: EntryType<Value> } & { note: EntryType<never> }} */
-const TYPES = {
-  budget: {
-    name: "Budget",
-    render: ({ limit, topic }) => [
-      priceFields("At most", limit, true),
-      line("Only for", "topic", topic, { placeholder: "Everything" }),
-    ],
-    /** @returns {Api.ProjectBudgetOutput} */
-    read: ({ amount, currency, per, topic }) => ({
-      type: "budget",
-      limit: { amount, currency, per },
-      topic,
-    }),
-  },
-  shortlist: {
-    name: "Shortlist",
-    render: ({ options, topic }) => [
-      line("Topic", "topic", topic, { placeholder: "destination" }),
-      lines("The only options", options, true),
-    ],
-    /** @returns {Api.ProjectShortlist} */
-    read: ({ options = "", topic }) => ({ type: "shortlist", options: splitItems(options), topic }),
-  },
-  exclusion: {
-    name: "Not possible",
-    render: ({ options, first_day, last_day }) => [
-      lines("Options that are ruled out", options),
-      line("From", "first_day", first_day, { type: "date" }),
-      line("Until", "last_day", last_day, { type: "date" }),
-    ],
-    /** @returns {Api.ProjectExclusion} */
-    read: ({ options = "", first_day, last_day }) => ({
-      type: "exclusion",
-      options: splitItems(options),
-      first_day,
-      last_day,
-    }),
-  },
-  fact: {
-    name: "Fact about an option",
-    render: ({ option, attributes }, text) => [
-      line("Option", "option", option, { required: true }),
-      line("What is known", "text", text, { required: true, placeholder: "The cottage has a pool" }),
-      priceFields("Its price, if known", attributes?.prices[0]),
-    ],
-    /** @returns {Api.ProjectFactOutput} */
-    read: ({ option, amount, currency, per }, { attributes }) => ({
-      type: "fact",
-      option,
-      attributes: { ...attributes, prices: amount ? [{ amount, currency, per }] : [] },
-    }),
-  },
-  decision: {
-    name: "Already decided",
-    render: ({ topic, choice }) => [
-      line("Topic", "topic", topic, { required: true, placeholder: "destination" }),
-      line("Choice", "choice", choice, { required: true }),
-    ],
-    /** @returns {Api.ProjectDecision} */
-    read: ({ topic, choice }) => ({ type: "decision", topic, choice }),
-  },
-  note: {
-    name: "Note",
-    render: (_, text) => field("Note", h("textarea", { name: "text", rows: 4, required: true }, text)),
-  },
-};
+/** @typedef {(body: Api.ContextIn) => unknown} Save */
 
 /**
- * Add an entry, or supersede the given one. `save(body)` stores it.
- * @param {(body: Api.ContextIn) => unknown} save @param {Partial<Api.ProjectNote>} note
+ * Add a budget, or supersede the given one.
+ * @param {Save} save @param {Partial<Api.ProjectNote>} note
  */
-function editEntry(save, { id, text, value } = {}) {
-  const fields = h(".stack");
-  const getType = () => /** @type {EntryType<ContextValue>} */ (new Map(Object.entries(TYPES)).get(kind.value));
-  const show = () => fill(fields, getType().render(value ?? {}, text));
-  const names = Object.entries(TYPES).map(([type, { name }]) => [type, name]);
-  const kind = select("type", names, { chosen: id && (value?.type ?? "note"), onchange: show });
+function editBudget(save, { id, value } = {}) {
+  const { amount, currency, per = "group" } = value?.limit ?? {};
+  const topic = input("topic", { value: value?.topic, maxlength: 300, placeholder: "Everything" });
+  const fields = [
+    field("At most", input("amount", { value: amount, type: "number", min: 0, step: "any", required: true })),
+    field("Currency", select("currency", Object.entries(CURRENCIES), { chosen: currency })),
+    field("Unit", select("per", Object.entries({ [per]: `Per ${per}`, ...UNITS }), { chosen: per })),
+    field("Only for", topic, "A budget for only one thing is read like a note."),
+  ];
   /** @param {Fields} data */
   const submit = (data) => {
-    const given = Object.fromEntries([...data].filter(([, fieldValue]) => fieldValue.trim()));
-
-    return save({ text: given.text, value: getType().read?.(given, value ?? {}), supersedes: id });
+    const { topic, ...limit } = Object.fromEntries([...data].filter(([, given]) => given.trim()));
+    return save({ value: { type: "budget", limit: /** @type {Api.PriceOutput} */ (limit), topic }, supersedes: id });
   };
-  show();
-  openFormDialog(id ? "Change this entry" : "New rule", submit, field("Type", kind), fields, submitButton("Save"));
+  openFormDialog(id ? "Change this budget" : "New budget", submit, fields, submitButton("Save"));
+}
+
+/** @param {Save} save @param {Api.ProjectNote} note */
+function editNote(save, { id, text }) {
+  /** @param {Fields} data */
+  const submit = (data) => save({ text: data.get("text"), supersedes: id });
+  const box = field("Note", h("textarea", { name: "text", rows: 4, required: true }, text));
+  openFormDialog("Change this note", submit, box, submitButton("Save"));
 }
 
 /** @param {string} project */
@@ -149,7 +68,7 @@ export async function renderContext(project) {
       entry.author && h("small", `Added by ${entry.author}`),
       h(
         ".actions.corrections",
-        quietButton("Change", () => editEntry(save, entry)),
+        quietButton("Change", () => (entry.value ? editBudget : editNote)(save, entry)),
         quietButton("Erase", () => erase(entry.id)),
       ),
     );
@@ -163,7 +82,7 @@ export async function renderContext(project) {
   return h(
     ".card.stack",
     h("h2.kicker", "Project context"),
-    h("small", "Rooms keep to rules, such as a budget or a shortlist. Notes in your own words are for the LLM."),
+    h("small", "Rooms keep to a budget. The mediator and the twins read your notes, if there is an LLM."),
     list,
     form(
       addNote,
@@ -175,7 +94,7 @@ export async function renderContext(project) {
     ),
     h(
       ".actions.corrections",
-      quietButton("New rule", () => editEntry(save)),
+      quietButton("New budget", () => editBudget(save)),
     ),
   );
 }

@@ -2,7 +2,7 @@
 
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { formatDate, joinParts } from "../lib/format.js";
+import { formatDate } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, checkbox, field, form, input, quietButton, tag } from "../lib/widgets.js";
 import { renderRoomRow } from "../room/list.js";
@@ -123,11 +123,11 @@ function renderDecision(decision, isUnread) {
     !decision.binding && tag("Not binding", "fair"),
     invalid_at && tag(`${decision.superseded_by ? "Superseded" : "Ended"} on ${formatDate(invalid_at)}`, "bad"),
   ];
-  const origin = joinParts(`Decided ${formatDate(decision.valid_at)}`, !room_id && "Entered without a vote");
+  const origin = `Decided ${formatDate(decision.valid_at)}`;
   const details = renderDetails(decision).filter(Boolean);
   return h(
     "li",
-    room_id ? h("a.spread", { href: path`#/rooms/${room_id}` }, outline) : h(".spread", outline),
+    h("a.spread", { href: path`#/rooms/${room_id}` }, outline),
     details.length
       ? h("details", { id: `decision-${decision.id}` }, h("summary", `${origin} · Details`), details)
       : h("small", origin),
@@ -135,14 +135,12 @@ function renderDecision(decision, isUnread) {
 }
 
 /** @param {Api.ExplainedDecision} decision */
-const renderDetails = ({ wording, items, overturned, reasons, related }) => [
+const renderDetails = ({ wording, items, reasons }) => [
   wording && renderMarkdown(wording),
   items.length > 0 &&
     h(
       "ul",
       items.map((item) => h("li", item)),
-      overturned.map(({ item, at }) => h("li", h("s", item), ` Overturned on ${formatDate(at)}`)),
     ),
   ...reasons.map((reason) => renderMarkdown(reason)),
-  ...related.map((other) => h("p", h("small", `Related: ${other}`))),
 ];

@@ -17,7 +17,6 @@ import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
 import { createOwnPosition } from "./position.js";
-import { renderPrecedents } from "./precedents.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
 import { awaitsReply, findLeader, isProposed, renderCaution, renderResponse } from "./response.js";
@@ -66,7 +65,7 @@ export function createScreen(first, remove) {
     h("summary", h("h2", "Please check in private"), " ", h("small", "Does this decision work for you?")),
     inPrivate,
   );
-  const questions = h(".stack.if-filled", unfolded, privateCard, shared.precedents);
+  const questions = h(".stack.if-filled", unfolded, privateCard, shared.superseded);
   const top = h(".stack", questions);
   const belowProposal = h(".stack");
   const belowResult = h(".stack");
@@ -121,13 +120,11 @@ export function createScreen(first, remove) {
   /** @param {Room} state */
   const update = (state) => {
     const isOpen = state.status === "open";
-    const awaitsAgreement = isProposed(state) && state.response === "none";
     placeDebate(state);
     record.hidden = state.status === "draft" || (isLive && !state.result);
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
     move(aboutLimits, isOpen ? unfolded : inPrivate);
-    move(shared.precedents, awaitsAgreement ? belowProposal : questions);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
     move(nextSteps.email, isOpen ? nextSteps.element : folded);
@@ -142,7 +139,7 @@ function createSharedParts(remove, onObject) {
   const parts = {
     status: h("p.status"),
     draft: h("div"),
-    precedents: h(".stack"),
+    superseded: h(".stack"),
     headline: h(".stack.headlines", { "aria-live": "polite" }),
     caution: h(".stack"),
     response: h(".stack"),
@@ -157,7 +154,7 @@ function createSharedParts(remove, onObject) {
     const { status, result, understanding, record, grid } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
-    redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
+    redraw(parts.superseded, state.superseded, () => state.superseded && h("p.card.notice.fair.superseded", state.superseded));
     redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
     const mayChange = Boolean(findLeader(state)) && state.is_debate_pending;
     redraw(parts.caution, mayChange, () => mayChange && renderCaution());

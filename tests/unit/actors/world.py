@@ -26,7 +26,7 @@ from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.chat import ChatToken
 from parley.clock import FixedClock
-from parley.decisions import Link, LinkedDecision, LogEntry
+from parley.decisions import LinkedDecision, LogEntry
 from parley.events import JournalEvent
 from parley.events.project import NoteAdded
 from parley.identity import project_address, project_group
@@ -214,21 +214,17 @@ class TwinWorld:
 
     def set_log(self, entries: list[LogEntry]) -> None:
         """Give the project a decision log, whose search finds all that hold, in this order."""
-        links = [
-            (x, link.item, y) for y in entries for link in y.replaces for x in entries if x.decision.id == link.decision
-        ]
         linked = [
             LinkedDecision(
                 entry=entry,
-                earlier=[Link(entry=x, item=item, stands=False) for x, item, y in links if y == entry],
-                later=[Link(entry=y, item=item, stands=True) for x, item, y in links if x == entry],
-                is_doubted=any(entry.decision.id in known.related for known in entries),
+                earlier=[other for other in entries if other.decision.id in entry.replaces],
+                later=[other for other in entries if entry.decision.id in other.replaces],
             )
             for entry in entries
         ]
 
         async def find(project: str, query: str, at: datetime) -> list[FoundDecision]:
-            return [FoundDecision.build(entry, at, ()) for entry in linked if entry.resolve(at).holds_at(at)]
+            return [FoundDecision.build(entry, ()) for entry in linked if entry.resolve().holds_at(at)]
 
         self.dependencies = replace(self.dependencies, find_decisions=find)
 

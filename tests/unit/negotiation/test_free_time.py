@@ -9,7 +9,7 @@ from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
 from negotiation.journal import build_submission_events
 from parley.attributes import Price
-from parley.context import Precedent, ProjectContext
+from parley.context import ProjectContext
 from parley.options import Candidate
 from parley.profile.agenda import check_interval
 from parley.profile.base import CheckContext
@@ -170,12 +170,20 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
     assert (await group.submit(first, Reopened())).winner
 
 
+async def test_a_room_takes_over_the_hours_of_the_decision_that_it_replaces() -> None:
+    group = await Group.create(ana=ANA, ben="")
+    first = await group.decide(question="Who does what?", issues=[task("backend", 20, "ana")], period=TWO_WEEKS)
+    decision = str((await group.get_history(first)).decision.result_event.id)
+    assert not list_rows(await plan(group, task("tests", 5, "ana")))
+    assert list_rows(await plan(group, task("tests", 5, "ana"), supersedes=[decision]))
+    assert list_rows(await plan(group, task("maps", 15, "ana")))
+
+
 def test_superseded_work_counts_again_if_its_successor_is_cancelled() -> None:
     proposal = configure(task("a", 1), period=WEEK).proposal
-    old = booked("p", 2, room="old")
-    new = booked("p", 1, room="new", replaces=["old"])
-    precedent = Precedent(source="d", decision="d", quote="", issues=(), room="old")
-    assert not select_other_plans({"1": old}, proposal.with_context(ProjectContext(precedents=[precedent])))
+    old = booked("p", 2, room="old", decision="d")
+    new = booked("p", 1, room="new", replaces=["d"])
+    assert not select_other_plans({"1": old}, proposal.with_context(ProjectContext(supersedes=["d"])))
     assert select_other_plans({"1": old, "2": new}, proposal) == {"2": new}
     assert select_other_plans({"1": old, "2": new.release()}, proposal) == {"1": old}
 

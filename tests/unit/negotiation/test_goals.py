@@ -16,7 +16,7 @@ from negotiation.parsing.job import build_parser
 from negotiation.room import Room
 from negotiation.turns import take_turns
 from negotiation.view import RoomState
-from parley.context import ContextRule, ProjectContext, ProjectExclusion
+from parley.context import CitedBudget, ProjectContext
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ResultRemembered, TimeBooked
 from parley.identity import twin_address
@@ -149,10 +149,10 @@ async def test_no_to_dropping_a_day_is_no_absence_and_nothing_is_booked(group: G
     assert not list(select(await group.world.journal.read(twin_address("ben")), TimeBooked))
 
 
-async def test_what_the_project_excludes_can_be_dropped(group: Group) -> None:
-    proposal = (await group.get_history(await group.decide("pizza", "sushi"))).get_config().proposal
-    rule = ContextRule(source="n", quote="No sushi", value=ProjectExclusion(options=("sushi",)), issues=("dinner",))
-    proposal = proposal.with_context(ProjectContext(rules=(rule,)))
+async def test_what_exceeds_the_budget_can_be_dropped(group: Group) -> None:
+    proposal = (await group.get_history(await group.decide("pizza (€5)", "sushi (€90)"))).get_config().proposal
+    budget = CitedBudget(source="n", quote="At most €50", limit={"amount": 50, "currency": "EUR"})
+    proposal = proposal.with_context(ProjectContext(budgets=(budget,)))
     assert list_violations(proposal)
     assert not list_violations(proposal.with_issues(apply_goal(proposal.issues, "give_up")))
 

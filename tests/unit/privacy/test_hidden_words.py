@@ -4,15 +4,12 @@ import pytest
 from pydantic_core import to_json
 
 from negotiation.ballots import build_ballot_paper
-from negotiation.context.supersession import write_ballot_notice
 from negotiation.view import RoomView
 from negotiation.visibility import Reader
-from parley.context import Precedent, ProjectContext, RuleJudgement
-from parley.events.room import ContextRead
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
-from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
-from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
+from tests.fakes.room_people import issue, make_candidates, view_openly
+from tests.unit.negotiation.outing import PROPOSAL, Outing
 
 BEN = Reader("ben", insider=True)
 GUEST = Reader("zoe", insider=True, is_guest=True)
@@ -74,22 +71,6 @@ async def test_a_corrected_position_leaves_no_earlier_version() -> None:
     await room.run()
     await room.run(Message(kind="position", id="own", person="ana", text="I would rather paddle."))
     assert await find_words(room, "swim paddle") == "paddle"
-
-
-async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> None:
-    room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
-    room.cara.strikes = "lido"
-    await room.run()
-    judgements = [RuleJudgement(label=label, status="violated") for label in ("lake", "Lido")]
-    rule = Precedent(decision="d", source="s", quote="Outdoors.", issues=("place",), judgements=judgements)
-    events = [
-        *(stored.event for stored in await room.events()),
-        ContextRead(context=ProjectContext(precedents=(rule,))),
-    ]
-    view = view_openly(make_room_stream(*events))
-    notice = write_ballot_notice(view._history.get_config())
-    assert "Choosing “lake” contradicts" in notice
-    assert "Lido" not in f"{notice} {view.build_state()}"
 
 
 async def test_a_note_is_only_for_its_person() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 from actors.rating.advice_text import word_for_group
 from parley.chat import GroupQuestion
 from parley.clock import FixedClock
-from parley.context import ContextSource
+from parley.context import ContextCitation
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author
 from parley.rooms.recommendations import RecommendationRequest
@@ -18,8 +18,7 @@ from tests.fakes.judgements import judge_all
 from tests.profiles import NOW
 
 QUESTION = "I am allergic to peanuts. What should we cook?"
-RULE = "Nothing may need an oven."
-DISHES = {"Peanut stew": ["peanut"], "Pizza": [], "Salad": [], "Soup": []}
+DISHES = {"Peanut stew": ["peanut"], "Salad": [], "Soup": []}
 _DEADLOCK_S = 60
 
 
@@ -35,6 +34,7 @@ class RoundTripModel:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
         name = schema.__name__ if schema else "chat"
+        self.last_prompt = messages[-1].content
         missing, is_complete = self.expected[0]
         missing.remove(name)
         if not missing:
@@ -53,9 +53,6 @@ class RoundTripModel:
             case "Ideas":
                 ideas = [{"label": dish, "text": "Cook it.", "contains": DISHES[dish]} for dish in self._dishes]
                 return {"ideas": ideas, "group_question": "What shall we cook?"}
-            case "ContextOutput":
-                rule = {"source": 1, "type": "requirement", "quote": RULE, "issues": [1]}
-                return {"context": [rule | {"violated": ["Pizza"], "met": ["Salad", "Soup"]}]}
             case "Judgements":
                 return judge_all(json.loads(data))
             case _:
@@ -76,18 +73,15 @@ async def test_the_chat_takes_three_and_keeps_a_limit_from_the_same_message() ->
     assert "stew" not in answer.full_text
 
 
-async def test_a_request_takes_two_and_offers_the_group_only_what_keeps_its_rules() -> None:
-    model = RoundTripModel(
-        ["Pizza", "Salad", "Soup"], {"Ideas", "ContextOutput", "ExtractionResponse"}, {"Judgements", "ContextOutput"}
-    )
-    sources = (ContextSource(source="note", quote=RULE),)
-    request = RecommendationRequest(
-        id="r", context=QUESTION, options=None, project="flat", asked_at=NOW, sources=sources
-    )
+async def test_a_request_takes_two_and_is_judged_with_the_projects_notes() -> None:
+    model = RoundTripModel(["Salad", "Soup"], {"Ideas", "ExtractionResponse"}, {"Judgements"})
+    notes = (ContextCitation(source="note", quote="Nothing may need an oven."),)
+    request = RecommendationRequest(id="r", context=QUESTION, options=None, project="flat", asked_at=NOW, notes=notes)
     ana = await make_twin(model)
     await ana.journal.append([await ana.build_message(QUESTION, "earlier", NOW)], "waiting")
     record = await ana.twin.recommend(request)
     assert not model.expected
+    assert "need an oven" in model.last_prompt
     assert word_for_group(record) == GroupQuestion(
         project="flat", question="What shall we cook?", options=("Salad", "Soup")
     )

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from parley.decisions import LogEntry, LoggedDecision, Supersession
+from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import RetrievalError
 from parley.events.project import MessagePosted
 from parley.events.twin import ResultRemembered
@@ -23,18 +23,16 @@ EARLY, BETWEEN, LATE = (NOW - timedelta(days) for days in (120, 100, 10))
 ITEMS = ("Build a pond", "Plant apple trees", "Paint the shed", "Lay a path", "Buy a bench", "Mend the gate")
 
 
-def make_entry(id: str, question: str, result: str, replaces: str = "", item: int | None = None) -> LogEntry:
+def make_entry(id: str, question: str, result: str, replaces: str = "") -> LogEntry:
     decision = LoggedDecision(id=id, room_id=id, question=question, result=result, valid_at=LATE if replaces else EARLY)
-    replaced = (Supersession(decision=replaces, item=item),) if replaces else ()
-    return LogEntry(decision=decision, replaces=replaced)
+    return LogEntry(decision=decision, replaces=[replaces] if replaces else [])
 
 
 PLAN = make_entry("plan", "The garden", "the plan is accepted")
 ENTRIES = [
     make_entry("old", "Which fence do we build?", "Chain link"),
     make_entry("new", "What do the neighbours get instead?", "A hedge", "old"),
-    PLAN.replace(decision=PLAN.decision.replace(items=ITEMS), first_version="plan"),
-    make_entry("amendment", "What is safe for toddlers?", "A sandpit", "plan", 0),
+    PLAN.replace(decision=PLAN.decision.replace(items=ITEMS)),
 ]
 
 
@@ -73,14 +71,20 @@ async def test_a_past_day_gets_what_held_then_and_says_that_it_has_ended() -> No
     answer = await send(set_up(), f"What held on {BETWEEN.day} {BETWEEN:%B}?")
     assert {evidence.id for evidence in answer.evidence} == {"old", "plan"}
     assert "no longer holds since" in answer.text
-    assert "parts of it no longer hold" in answer.text
     assert "no decisions" in (await send(set_up(), "What held on 1 March 1999?")).text
 
 
-async def test_a_plan_is_listed_without_its_overturned_item() -> None:
+async def test_a_plan_is_listed_with_all_its_items() -> None:
     answer = await send(set_up(), "What is in the plan?")
-    assert [item in answer.text for item in ITEMS] == [False, True, True, True, True, True]
-    assert "sandpit" in (await send(set_up(), "What did we decide about the pond?")).text
+    assert all(item in answer.text for item in ITEMS)
+
+
+async def test_a_model_gets_the_adopted_wording_in_full() -> None:
+    wording = "Six fields are required. " * 20 + "Nobody gives a surname."
+    world = make_world(model := ScriptedModel("No surname. [1]"))
+    world.set_log([PLAN.replace(decision=PLAN.decision.replace(wording=wording))])
+    await send(world, "Do profiles have a surname?")
+    assert wording in model.prompts[0]
 
 
 async def test_items_that_a_model_copies_stay_a_list_of_quotations() -> None:
@@ -89,14 +93,14 @@ async def test_items_that_a_model_copies_stay_a_list_of_quotations() -> None:
         ScriptedModel("[tools]", search, "The plan is [1]:\n- Plant six apple trees.\n- Paint the shed green.")
     )
     items = ("Plant six apple trees", "Paint the shed green")
-    world.set_log([PLAN.replace(decision=PLAN.decision.replace(items=items), first_version="plan")])
+    world.set_log([PLAN.replace(decision=PLAN.decision.replace(items=items))])
     answer = await send(world, "What is in the plan?")
     assert answer.text.splitlines()[1:] == [f'- "{item}."' for item in items]
 
 
 async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
     call = {"name": "search_decisions", "arguments": {"query": "fence", "as_of": str(BETWEEN.date())}}
-    model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "Chain link [5], but now a hedge [1].")
+    model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "Chain link [4], but now a hedge [1].")
     answer = await send(set_up(model), "Which fence did we want back then?")
     assert "A hedge" in str(read_items(model.prompts[0]))
     assert "Chain link" not in model.prompts[0]
@@ -121,9 +125,8 @@ async def test_an_answer_says_that_the_log_is_unavailable() -> None:
     assert (await send(world, "What did we decide?")).missing_sources == ("the decision log",)
 
 
-async def test_an_answer_says_what_the_log_leaves_open() -> None:
+async def test_an_answer_says_that_the_log_has_nothing() -> None:
     world = make_world(None)
-    world.set_log([ENTRIES[0], ENTRIES[1].replace(replaces=(), related=["old"])])
-    assert "may contradict it" in (await send(world, "What did we decide about the fence?")).text
+    world.set_log(ENTRIES[:2])
     for question in ("What did we decide about insurance?", "What is in the plan?"):
         assert (await send(world, question)).text == "I found nothing on that in the decision log."

@@ -1,1 +1,0 @@
-"""Read a project's context for a question, and keep it current while a room runs."""
