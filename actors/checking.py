@@ -88,8 +88,7 @@ async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1)
     # The evidence counts on from the lines, so that no number means two things.
     evidence: dict[int, PromptEvidence] = {}
     for number, source in enumerate(sources, len(lines) + 1):
-        is_open = source.entry is not None and source.entry.id in request.sayable
-        evidence[number] = source._replace(fields=source.fields | {"open": True}) if is_open else source
+        evidence[number] = _mark_open(source) if source.entry and source.entry.id in request.sayable else source
 
     draft = {
         "group_size": known.group_size,
@@ -120,6 +119,12 @@ async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1)
         if share <= _MIN_EVIDENCE_SHARE:
             raise
     return await _read_draft(model, request, share / 2)
+
+
+def _mark_open(source: PromptEvidence) -> PromptEvidence:
+    """Return an entry's evidence as an `open_entry` or `open_constraint`. A flag on each would take more tokens."""
+    names = {"entry": "open_entry", "constraint": "open_constraint"}
+    return source._replace(fields={names.get(name, name): value for name, value in source.fields.items()})
 
 
 def _read_limits(answer: CheckedProposal, evidence: Mapping[int, PromptEvidence]) -> list[LimitFinding]:

@@ -64,7 +64,7 @@ class Twin:
     - It chats: `reply`.
     - It advises its person: `recommend`.
     - It informs planners: `brief` and `answer_inquiry`.
-    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `write_reply` and `cast_ballot`.
+    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `check_proposal` and `cast_ballot`.
 
     Call `activate` first. Methods may run concurrently: each chat session has its own lock.
     """
@@ -316,10 +316,8 @@ class Twin:
 
     async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
         """Judge a mediator's draft with all that the twin knows. The entries used are journaled. Raises VoteError."""
-        await self.memory.read_ahead_of_queue()
-        reading = await self.memory.check_reading()
         digest = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
-
+        reading = await self.memory.check_reading()
         async with self._enter_room(frame_question(question, draft)) as policy:
             log_sources = partial(self._log_sources, policy, question)
             check = await Checker(policy, question, self._evaluator, self._dependencies.model, log_sources).check(draft)

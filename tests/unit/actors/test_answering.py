@@ -80,6 +80,14 @@ async def test_an_open_answer_is_written_from_group_wordings_alone_and_logged() 
     assert await ana.list_logged() == [({ana.ids["group"]}, set())]
 
 
+@pytest.mark.parametrize("admits_guests", [False, True])
+async def test_an_open_answer_before_guests_is_written_without_the_project(admits_guests: bool) -> None:
+    ana = Ana()
+    twin = await ana.start(offer_orchard)
+    await twin.answer_openly(QUESTION.replace(description="Our estate.", admits_guests=admits_guests), ASKED)
+    assert ("Our estate." in str(ana.model.prompts)) != admits_guests
+
+
 async def test_among_a_thousand_entries_an_old_one_on_another_subject_is_found() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)

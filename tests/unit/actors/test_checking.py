@@ -149,13 +149,26 @@ async def test_the_llm_reads_everything_and_the_mediator_gets_only_the_wordings_
     assert (prompt["questions_to_others"], prompt["confided"]) == ({"4": "Is Ana well?"}, ["I am shy."])
     assert prompt["debate"] == [{"from": "the mediator", "kind": "question", "text": asked.text}]
     assert "RAW hip" in str(prompt)
-    assert [int(n) for n, fields in prompt["evidence"].items() if fields.get("open")] == [find(prompt, "noise")]
+    assert [int(n) for n, fields in prompt["evidence"].items() if "open_entry" in fields] == [find(prompt, "noise")]
 
     assert [veto.lines for veto in checked.verdict.vetoes] == [(2,)], "a dislike is no limit"
     assert (checked.struck, len(checked.verdict.against)) == ((4,), 4)
     told = {source.text: source.is_open for source in checked.entries}
     assert told == {"No noise.": True, "No crowds.": False, "No ladders.": False}
     assert not (await check(draft, LADDERS, *known, model=model, mode="only_vote")).entries
+
+
+async def test_a_limit_that_only_the_persons_own_text_states_brings_a_doubt() -> None:
+    model = ScriptedModel(lambda prompt: {"breaks": [{"evidence": find(prompt, "hip"), "lines": [2]}], "struck": []})
+    world = TwinWorld({"ana": "Ana"}, model)
+    await world.upload("ana", "diary.md", "The surgeon has put my hip off until spring.", shared=False)
+    twin = await world.twin("ana")
+
+    verdict = (await twin.check_proposal(QUESTION, propose())).verdict
+    [doubt] = verdict.doubts
+    assert not verdict.vetoes
+    assert await world.journal.find_by_id(doubt.evidence_id)
+    assert await twin.describe_evidence([doubt.evidence_id]) == ["Something that you wrote"]
 
 
 async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> None:
@@ -207,7 +220,9 @@ def book(room: str) -> TimeBooked:
     )
 
 
-@pytest.mark.parametrize(("room", "described"), [("r1", []), ("other", ["Choir, on Saturday 5 December 2026 at 15:00"])])
+@pytest.mark.parametrize(
+    ("room", "described"), [("r1", []), ("other", ["Choir, on Saturday 5 December 2026 at 15:00"])]
+)
 async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]) -> None:
     world = TwinWorld({"ana": "Ana"})
     await world.append(book(room))

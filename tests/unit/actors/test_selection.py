@@ -23,7 +23,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.lines import estimate_tokens
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
-from parley.rooms.debate import Message
+from parley.rooms.proposals import Draft
 from scenarios.simulation.room import build_profile_event
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
@@ -113,11 +113,12 @@ async def test_a_ballot_and_a_check_find_what_matters_among_a_thousand_entries()
     things = ["stamps", "teapots", "novels", "carpets", "clocks", "hats", "lamps", "coins", "posters", "chairs"]
     unrelated = [say(f"{thing} from {year}") for thing in things for year in range(1900, 2000)]
     limits = [PEANUT, Diet(name="vegan"), TextLimit(text="No ladders"), PriceLimit(amount=500)]
-    ana = Ana(lambda data: judge_all(data) | {"struck": []})
+    ana = Ana(lambda data: judge_all(data) if "options" in data else {"struck": []})
     await ana.state(*map(make_entry, limits), FERRIES, VIOLIN, *unrelated)
 
     twin = await ana.world.twin("ana")
-    await twin.cast_ballot(OUTING, ["Ana would enjoy a string quartet."])
+    await twin.cast_ballot(OUTING)
+    await twin.check_proposal(OUTING, Draft(questions=["Would Ana enjoy a string quartet?"]))
     ballot, check = ana.model.prompts
     assert "violin" in str(check)
     for prompt in (ballot, check):
@@ -182,7 +183,7 @@ async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_roo
     ]
     twin = await ana.wake(*limits, FERRIES.replace(audience="mediator"), VIOLIN.replace(audience="mediator"))
     note = (await twin.write_position(OUTING)).note
-    assert [source.id for source in note[MAX_NOTE_ENTRIES:]] == [ana.ids[FERRIES.id]]
+    assert [source.id for source in note[len(limits) :]] == [ana.ids[FERRIES.id]]
 
 
 async def test_a_long_brief_keeps_what_bears_on_the_topic(ana: Ana) -> None:
@@ -198,9 +199,8 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
         return answer(data)
 
     twin = await Ana(answer_if_short).wake(FERRIES)
-    debated = OUTING.replace(messages=[Message(id="m", person="ben", text="By sea!")])
     assert (await twin.write_position(OUTING)).position.text == "No ferries."
-    assert (await twin.write_reply(debated)).text == "No ferries."
+    assert len(await twin.answer_privately(OUTING, ["Who gets seasick on boats?"])) == 1
     assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
     assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
 

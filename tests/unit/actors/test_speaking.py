@@ -68,41 +68,16 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
     assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
 
 
-async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_project() -> None:
-    model = make_writer("I can.")
-    reply = await make_speaker(make_fold(*KNOWN), DINNER.replace(admits_guests=True), model).write_reply()
-    [prompt] = model.prompts
-    assert (reply.text, prompt.keys()) == ("I can.", {"today", "question", "debate", "person", "entries"})
-    assert list(prompt["entries"].values()) == ["2026-11-20: I love sushi."]
-
-
 @pytest.mark.parametrize(
     ("mode", "is_secret", "calls"),
-    [("speak_for_me", False, 2), ("only_vote", False, 0), ("speak_for_me", True, 0)],
+    [("speak_for_me", False, 1), ("only_vote", False, 0), ("speak_for_me", True, 0)],
 )
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
     speaker = make_speaker(make_fold(*KNOWN), DINNER.replace(is_secret=is_secret), model, mode)
     opening = await speaker.write_position()
-    reply = await speaker.write_reply()
-    assert (bool(opening.position), bool(opening.note), bool(reply)) == (calls > 0, calls > 0, calls > 1)
+    assert (bool(opening.position), bool(opening.note)) == (calls > 0, calls > 0)
     assert len(model.prompts) == calls
-
-
-@pytest.mark.parametrize(
-    ("used", "reserve", "by_twin", "is_asked"),
-    [([1], [2], True, True), ([1], [], True, False), ([1], [], False, True), ([1, 2], [2], False, False)],
-)
-async def test_a_reply_needs_an_unused_entry_that_may_answer_the_others(
-    used: list[int], reserve: list[int], by_twin: bool, is_asked: bool
-) -> None:
-    model = ScriptedModel(lambda _: {"text": "Sushi, please.", "used": used, "reserve": reserve})
-    fold = make_fold(SUSHI, say("I own a ladder.", "ladders"))
-    opening = await make_speaker(fold, DINNER, model).write_position()
-
-    said = [opening.position, DINNER.messages[0].replace(by_twin=by_twin)]
-    await make_speaker(fold, DINNER.replace(messages=said), model).write_reply()
-    assert ("debate" in model.prompts[-1]) == is_asked
 
 
 async def test_no_call_is_made_without_group_entries() -> None:
@@ -123,15 +98,14 @@ async def test_a_failure_or_silence_leaves_the_note(model: ScriptedModel, failur
     assert await speaker.write_reply() is None
 
 
-async def test_a_large_profile_gives_what_is_closest_and_only_a_reply_follows_the_debate() -> None:
+async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_the_debate() -> None:
     speaker = make_speaker(
         make_fold(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer()
     )
     await speaker.write_position()
-    await speaker.write_reply()
-    shown = [prompt["entries"] for prompt in model.prompts]
-    assert all(300 < len(prompt) < len(FILLERS) for prompt in shown)
-    assert [("sushi" in str(prompt), "ladder" in str(prompt)) for prompt in shown] == [(True, False), (True, True)]
+    [shown] = [prompt["entries"] for prompt in model.prompts]
+    assert 300 < len(shown) < len(FILLERS)
+    assert ("sushi" in str(shown), "ladder" in str(shown)) == (True, False)
 
 
 async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
@@ -142,12 +116,10 @@ async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_noth
     assert "peanut" not in str((await make_speaker(fold, database).write_position()).note)
 
 
-@pytest.mark.parametrize(("score", "parts"), [(-1, [(("dinner", "pizza"),)]), (-0.5, [])])
-async def test_offline_a_position_is_the_wordings_that_name_an_option(score: float, parts: list[object]) -> None:
-    fold = make_fold(say("No pizza for me", "pizza", score), *KNOWN, say("I love jazz.", "jazz"))
+async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:
+    fold = make_fold(say("No pizza for me", "pizza", -1), *KNOWN, say("I love jazz.", "jazz"))
     opening = await make_speaker(fold, DINNER).write_position()
     assert opening.position.text == "No pizza for me. I love sushi."
-    assert [red_line.parts for red_line in opening.red_lines] == parts
 
 
 async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:

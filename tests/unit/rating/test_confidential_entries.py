@@ -65,7 +65,8 @@ async def test_confidential_tastes_change_the_ballot_but_no_words() -> None:
     asked = PROPOSAL.replace(rules=PROPOSAL.rules.replace(other_options_welcome=True))
     confiding = await make_twin(OPEN, *CONFIDENTIAL)
     plain = await make_twin(OPEN)
-    assert await confiding.write_position(asked) == await plain.write_position(asked)
+    opening = await plain.write_position(asked)
+    assert (await confiding.write_position(asked)).replace(limits_digest=opening.limits_digest) == opening
     assert await confiding.write_reply(asked) is None
     ratings = (await confiding.cast_ballot(asked)).index_ratings()
     assert ratings["evening", "karaoke"].score < 2.5 < ratings["country", "norway"].score
