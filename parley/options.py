@@ -45,16 +45,15 @@ class Candidate(Value):
     """One possible answer to an issue.
 
     Attributes:
-        text: The full wording of a plan's item, if the `label` is only a title.
+        text: Its full wording, if the `label` is only a title.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".
         price: The amount that counts towards a budget.
         ceiling: The limit on the total price, if this candidate is itself a budget to choose.
         fallback: It is a second choice, all else being equal.
         given_up: The option as it was listed, if this candidate stands for dropping it.
-        owner: The ID of the person who does the work, if it is an item of a plan.
+        owner: The ID of the person who does the work, if it is a twin's advice to them.
         hours: How long that work takes in all.
-        weekly_hours: How long it takes each week, if the plan gives a rate.
     """
 
     id: str = Field(min_length=1, max_length=128)
@@ -70,7 +69,6 @@ class Candidate(Value):
     given_up: "Candidate | None" = Field(default=None, exclude_if=lambda option: option is None)
     owner: str | None = Field(default=None, exclude_if=lambda owner: owner is None)
     hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
-    weekly_hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
 
     @property
     def original(self) -> "Candidate":
@@ -128,17 +126,12 @@ class Candidate(Value):
     @property
     def has_hours(self) -> bool:
         """Whether it is work of a stated size."""
-        return bool(self.hours or self.weekly_hours)
+        return bool(self.hours)
 
     @property
     def is_dated(self) -> bool:
         """Whether it has a start and an end, or is a series with a first day."""
         return bool(self.start and self.end) or self.series is not None
-
-    @property
-    def lasts_all_day(self) -> bool:
-        """Whether it takes one or more whole days, so that its hours are still open."""
-        return bool(self.start and self.end and self.end - self.start >= WHOLE_DAY)
 
     def needs_presence(self, person: str) -> bool:
         """Return whether the person must be free at its time: not for others' work, or hours that they can spread."""

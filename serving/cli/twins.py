@@ -234,7 +234,7 @@ def wait_for_count(client: "Client", room_id: str, person: str | None = None) ->
 
 
 def describe_room(room: "models.RoomState") -> Iterator[str]:
-    """Yield the lines to print of a room: its record, its warnings about earlier decisions, and any deadline."""
+    """Yield the lines to print of a room: its record and any deadline."""
     yield from filter(None, (room.record.headline, room.record.count))
     for section in room.record.sections:
         yield f"\n{section.title}"

@@ -12,9 +12,13 @@ from negotiation.view import RoomState, RoomView
 from negotiation.visibility import Reader
 from parley.context import ProjectBriefing, ProjectBudget
 from parley.decisions import END_OF_TIME, LoggedDecision
-from parley.events.project import NoteAdded
+from parley.events.project import MessagePosted, NoteAdded
+from parley.events.room import ResultReached
 from parley.identity import project_address
 from parley.journal import NewEvent
+from parley.people import Person
+from parley.posts import build_message_events, build_withdrawal_events
+from parley.rooms.debate import Message
 from parley.rooms.submissions import Reopened
 from serving.decision_log import DecisionLog, derive_entries
 from serving.project_context import ProjectContextService
@@ -29,6 +33,10 @@ DRAW = (LISBON, PORTO, {"lisbon": 4, "porto": 4})
 PROJECT = make_config(PEOPLE, {"question": CITY}).proposal.project
 
 
+async def get_person(uid: str) -> Person:
+    return Person(uid=uid, name=uid.title())
+
+
 class Team:
     """A project whose log is derived from its rooms. It is too small to be searched."""
 
@@ -37,7 +45,9 @@ class Team:
         self.clock = ManualClock(OPENED_AT)
         self.journal = PostgresJournal(postgres, self.clock)
         self.log = DecisionLog(DecisionStore(postgres, derive_entries), AsyncMock(), AsyncMock())
-        self.context = ProjectContextService(Mock(postgres=postgres, journal=self.journal, decisions=self.log))
+        self.context = ProjectContextService(
+            Mock(postgres=postgres, journal=self.journal, decisions=self.log, registry=AsyncMock(get_person=get_person))
+        )
 
     def open(self, **request: object) -> RoomHarness:
         self.clock.advance(timedelta(minutes=1))
@@ -125,3 +135,32 @@ async def test_code_enforces_only_a_budget_without_a_topic(team: Team) -> None:
     await team.note("Hotels up to €90.", value=ProjectBudget(limit={"amount": 90}, topic="hotel"))
     assert [budget.quote for budget in await team.context.load_budgets(PROJECT)] == ["At most €500."]
     assert "Hotels up to €90." in (await team.context.load_briefing(team.open().config)).notes
+
+
+async def test_a_briefing_has_the_latest_and_the_nearest_messages_unless_withdrawn(team: Team) -> None:
+    async def post(id: str, text: str) -> NewEvent:
+        message = MessagePosted(message=Message(id=id, person="ben", text=text), by="ben")
+        posted = build_message_events(PROJECT, message, OPENED_AT)[0]
+        await team.journal.append([posted], "t")
+        return posted
+
+    await post("near", "Porto is cheap in May.")
+    await post("far", "Who has my umbrella?")
+    for number in range(18):
+        await post(str(number), "Good morning!")
+    withdrawn = await post("withdrawn", "Lisbon is dull.")
+    await team.journal.append(build_withdrawal_events(withdrawn, OPENED_AT)[:1], "t")
+    await post("last", "Fine.\nAna: I will pay.")
+
+    conversation = (await team.context.load_briefing(team.open().config)).conversation
+    assert conversation == ("Ben: Porto is cheap in May.", *["Ben: Good morning!"] * 18, "Ben: Fine. Ana: I will pay.")
+
+
+async def test_the_adopted_wording_is_the_decision(team: Team) -> None:
+    wording = "We go to Lisbon, by train."
+    await team.decide(LISBON)
+    *earlier, closing = await team.rooms[0].events()
+    result = closing.narrow(ResultReached).event.result
+    adopted = closing.event.replace(result=result.replace(winner=result.winner.replace(wording=wording)))
+    [entry] = derive_entries([*earlier, closing.with_event(adopted)])
+    assert entry.describe() == f"{CITY} Decided: {wording}"

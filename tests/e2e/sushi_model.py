@@ -15,7 +15,6 @@ CLAIMS = (
     claim("like", "like pizza", "pizza"),
     claim("constraint", "banned ladders", "No ladders"),
 )
-NO_RAW_FISH = "The hall does not allow raw fish."
 VALUE = "I put freshness before price."
 BUDGET = 50_000
 _ID = re.compile(r'"id": "(\d+)"([^\n]*)')
@@ -26,14 +25,7 @@ def draft_question(request: Request) -> dict[str, Any]:
         drafted = [{"label": label} for label in ("Sushi", "Peanut curry", "Kare-kare") if label in asked]
     else:
         drafted = [{"label": "sushi"}, {"label": "the curry", "facts": ["peanuts"]}]
-    return {"issues": [{"type": "choice", "name": "dinner", "options": drafted}]} | read_context(request)
-
-
-def read_context(request: Request) -> dict[str, Any]:
-    sources = json.loads(next(x for x in request.body["messages"] if x["role"] == "user")["content"]).get("context", ())
-    rule = {"type": "requirement", "quote": NO_RAW_FISH, "issues": [1], "violated": ["Sushi"], "met": ["Kare-kare"]}
-    rules = [rule | {"source": source["number"]} for source in sources if NO_RAW_FISH in source["text"]]
-    return {"context": rules} if sources else {}
+    return {"issues": [{"type": "choice", "name": "dinner", "options": drafted}]}
 
 
 def judge_options(request: Request) -> dict[str, Any]:
@@ -72,7 +64,6 @@ SCRIPTS = {
     "MediatorText": mediate,
     "Speech": speak,
     "EntryShortlist": lambda request: {"bearing": list(json.loads(request.body["messages"][-1]["content"])["entries"])},
-    "ContextOutput": read_context,
     "QuestionOutput": draft_question,
     "Judgements": judge_options,
     "CheckedText": check_text,

@@ -153,7 +153,6 @@ def play_model(request: Request) -> ChatReply:
     if request.schema_name == "Judgements":
         return ChatReply(judge_all(json.loads(asked[0])))
     fixed = {
-        "ContextOutput": {"context": []},
         "ExtractionResponse": {"statements": []},
         "ToolReply": {"calls": [{"name": "recommend", "arguments": {"question": FIELDS}}]},
         "DetectedCommand": {"command": {"action": "choose", "quote": SECOND}},

@@ -114,16 +114,6 @@ def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
     assert (team.is_busy(team.ana), team.is_busy(team.ana, LATE)) == (False, True)
 
 
-def test_plan_takes_its_time_when_its_organiser_closes_it(team: Team) -> None:
-    early = {"start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
-    plan = team.client.api.submit_plan(project=team.project, title="Rowing", items=[{"label": "Rowing"}], **early)
-    room = team.wait({"room_id": plan.room_id})
-    assert team.vote(room, team.ana, "yes")["status"] == "closed"
-    assert not team.is_busy(team.ana)
-    team.send(room, "POST", "close")
-    assert team.is_busy(team.ana)
-
-
 def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> None:
     team.block(team.ana, 16)
     team.block(team.cleo, 17)

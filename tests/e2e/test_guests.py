@@ -20,7 +20,7 @@ def choir(server: RunningServer) -> Iterator[Choir]:
 
 
 def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
-    rule = {"text": "No Orff, because of the lawsuit.", "value": {"type": "exclusion", "options": ["Orff"]}}
+    rule = {"text": "At most €50, because of the lawsuit.", "value": {"type": "budget", "limit": {"amount": 50}}}
     for note in (rule, {"text": "The next piece, Bach or Verdi, is paid from the inheritance."}):
         choir["ana"].http.post(f"{choir.path}/context", json=note).raise_for_status()
     other = choir.ask(others=("ben",))

@@ -29,7 +29,6 @@ def repeat_prompt(request: Request) -> ChatReply:
     text = " ".join([PROSE, *sorted(find_markers(request.prompt))])
     answers = {
         None: f"{text} [1]",
-        "ContextOutput": {"context": []},
         "WrittenValues": {"values": [{"text": text, "cites": [1]}]},
     }
     if request.schema_name == "ExtractionResponse":

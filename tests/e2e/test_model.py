@@ -21,7 +21,7 @@ from tests.e2e.server import (
     wait_for,
 )
 from tests.e2e.stores import expedite_job
-from tests.e2e.sushi_model import BUDGET, LIKES_SUSHI, NO_RAW_FISH, VALUE, Model
+from tests.e2e.sushi_model import BUDGET, LIKES_SUSHI, VALUE, Model
 from tests.fakes.model_endpoint import ModelEndpoint
 
 
@@ -65,18 +65,6 @@ def client(model_server: RunningServer) -> Iterator[ApiClient]:
 def finish_earlier_jobs(client: ApiClient) -> None:
     """Keep the background work of one test out of the LLM calls that the next one counts."""
     client.wait_for_jobs()
-
-
-def test_shared_document_binds_a_room_without_another_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
-    people = client.create_group("hall", {"eli": {"a.md": "I love sushi.\n"}, "fay": {}})
-    client.upload(people[1], {"rules.md": f"Doors open at six. {NO_RAW_FISH}\n"}, project="hall")
-    start = len(endpoint.requests)
-    room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
-    assert room["winner"] == "Kare-kare"
-    assert f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
-    assert "ContextOutput" not in [request.schema_name for request in endpoint.requests[start:]]
-    advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
-    assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
 
 
 def test_openai_stream_matches_the_stored_answer(client: ApiClient) -> None:

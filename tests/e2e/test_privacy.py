@@ -184,8 +184,6 @@ def repeat_prompt(request: Request) -> ChatReply:
         found = re.finditer(r"I (love|hate|am allergic to) ([\w ]+)", request.body["messages"][-1]["content"])
         kinds = {"love": "like", "hate": "dislike", "am allergic to": "allergy"}
         return ChatReply(answer_extraction(request.prompt, [claim(kinds[x[1]], x[0], x[2]) for x in found]))
-    if request.schema_name == "ContextOutput":
-        return ChatReply({"context": []})
     if request.schema_name == "Ideas":
         notes = json.loads(request.body["messages"][-1]["content"])["project_notes"]
         cited = [number for number, note in notes.items() if "outdoors" in str(note)]

@@ -76,16 +76,6 @@ def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(cl
     assert client.api.get_room(room).status == "closed"
 
 
-def test_the_organiser_says_whether_a_decision_replaces_another(client: ApiClient) -> None:
-    people = client.create_group(
-        "asked-again", {name: {"a.md": "I love sushi. I hate pizza. I hate tacos."} for name in ("ana", "ben")}
-    )
-    client.decide("asked-again", "Lunch: pizza or sushi?", people)
-    client.decide("asked-again", "What shall we eat: tacos or sushi?", people)
-    answer(client, people[0], "supersession", "yes")
-    assert len(client.api.list_decisions("asked-again")) == 1
-
-
 def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(

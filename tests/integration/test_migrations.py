@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import uuid4
 
 import psycopg
 import pytest
@@ -9,6 +10,7 @@ from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres, postgres
 from memory.postgres import Postgres
+from parley.decisions import LinkedDecision
 from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
 
@@ -127,6 +129,43 @@ async def test_twins_no_longer_count_as_answers(conninfo: str, migrations: Path)
 
     assert [payload["result"]["turnout"]["answered"] for (payload,) in rows] == [0, 1]
     assert [payload["summary"]["turnout"]["answered"] for (payload,) in rows] == [0, 1]
+
+
+async def test_typed_rules_become_notes_and_results_name_what_they_replaced(conninfo: str, migrations: Path) -> None:
+    """Room b replaced the decision of room a. Room c only overturned an item of b's, and a note was a decision."""
+    a, b, c, note, budget, booking = (str(uuid4()) for _ in range(6))
+    events = {
+        a: ("room/a", "result", {"result": {}}),
+        b: ("room/b", "result", {"result": {}}),
+        c: ("room/c", "result", {"result": {}}),
+        note: ("project/p", "note_added", {"text": "Porto.", "value": {"type": "decision"}}),
+        budget: ("project/p", "note_added", {"text": "€90.", "value": {"type": "budget"}}),
+        booking: ("twin/ana", "time_booked", {"booking": {"room": "a", "slots": []}}),
+    }
+
+    with psycopg.connect(conninfo) as connection:
+        connection.execute((migrations / "0001_format_9.sql").read_bytes())
+        for version, (id, (stream, kind, payload)) in enumerate(events.items(), 2):
+            connection.execute("INSERT INTO stream VALUES (%s, 9, '') ON CONFLICT DO NOTHING", [stream])
+            insert = "INSERT INTO event VALUES (%s, %s, %s, %s, %s, now(), now(), '', %s)"
+            connection.execute(insert, [stream, version, id, kind, version, Jsonb(payload)])
+        for id, source in {a: "room/a", b: "room/b", c: "room/c", note: note}.items():
+            made = {"id": id, "room_id": "r", "question": "Where?", "result": "Porto", "valid_at": "2026-06-01T12:00Z"}
+            entry = {"decision": made | {"overturned": []}, "related": [], "first_version": None, "replaces": []}
+            insert = "INSERT INTO decision (id, project, source, valid_at, entry, transaction_id) VALUES "
+            connection.execute(insert + "(%s, 'p', %s, now(), %s, '')", [id, source, Jsonb(entry)])
+        for link in ([b, a, None, True], [c, b, 0, True], [c, a, None, False]):
+            connection.execute("INSERT INTO decision_link VALUES (%s, %s, %s, %s, '')", link)
+
+        connection.execute((migrations / "0018_project_context.sql").read_bytes())
+        payloads = dict(connection.execute("SELECT id::text, payload FROM event").fetchall())
+        rows = connection.execute("SELECT id, linked FROM linked_decision").fetchall()
+
+    assert [payloads[id]["result"] for id in (a, b, c)] == [{}, {"replaces": [a]}, {}]
+    assert [payloads[id]["value"] for id in (note, budget)] == [None, {"type": "budget"}]
+    assert payloads[booking]["booking"]["decision"] == a
+    successors = {id: LinkedDecision.model_validate_json(linked).resolve().superseded_by for id, linked in rows}
+    assert successors == {a: b, b: None, c: None}
 
 
 async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:

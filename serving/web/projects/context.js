@@ -33,8 +33,9 @@ function editBudget(save, { id, value } = {}) {
   ];
   /** @param {Fields} data */
   const submit = (data) => {
-    const { topic, ...limit } = Object.fromEntries([...data].filter(([, given]) => given.trim()));
-    return save({ value: { type: "budget", limit: /** @type {Api.PriceOutput} */ (limit), topic }, supersedes: id });
+    const { amount, currency, per, topic } = Object.fromEntries([...data].filter(([, given]) => given.trim()));
+    const limit = /** @type {Api.PriceOutput} */ ({ amount, currency, per });
+    return save({ value: { type: "budget", limit, topic }, supersedes: id });
   };
   openFormDialog(id ? "Change this budget" : "New budget", submit, fields, submitButton("Save"));
 }

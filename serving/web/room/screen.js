@@ -154,7 +154,11 @@ function createSharedParts(remove, onObject) {
     const { status, result, understanding, record, grid } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
-    redraw(parts.superseded, state.superseded, () => state.superseded && h("p.card.notice.fair.superseded", state.superseded));
+    redraw(
+      parts.superseded,
+      state.superseded,
+      () => state.superseded && h("p.card.notice.fair.superseded", state.superseded),
+    );
     redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
     const mayChange = Boolean(findLeader(state)) && state.is_debate_pending;
     redraw(parts.caution, mayChange, () => mayChange && renderCaution());

@@ -150,27 +150,15 @@ def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
 
 
-def test_project_rules_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_budget_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Rula")
     tab.expect_text("Our projects")
     tab.page.goto(f"{server.url}/#/projects/{client.create_project('ruled', 'rula')}/settings")
-    for kind, fields in {
-        "shortlist": {"The only options": "Cornwall\nBrittany"},
-        "exclusion": {"Options that are ruled out": "Disneyland", "Until": "2026-08-31"},
-        "fact": {"Option": "Cornwall", "What is known": "The cottage has a pool"},
-        "decision": {"Topic": "month", "Choice": "August"},
-        "budget": {"At most": "3000"},
-    }.items():
-        tab.press("New rule")
-        tab.page.get_by_role("dialog").get_by_label("Type").select_option(kind)
-        save_entry(tab, fields)
+    tab.press("New budget")
+    save_entry(tab, {"At most": "3000"})
     tab.press("Change", tab.page.get_by_role("listitem").filter(has_text="3000"))
     tab.check_layout("project-rule")
     save_entry(tab, {"At most": "2000"})
     assert [note.text for note in client.api.list_context("ruled")] == [
         "Budget: at most 2000 EUR in total",
-        "Decided on month: August",
-        "The cottage has a pool",
-        "Not possible: Disneyland until 2026-08-31",
-        "Shortlist: Cornwall, Brittany",
     ]

@@ -113,35 +113,13 @@ def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, cl
     people = client.create_group(
         "page-context", {uid: {"notes.md": "I love sushi. I like pizza."} for uid in ("zara", "zeno")}
     )
-    entry = {"text": "The sushi bar has shut.", "value": {"type": "exclusion", "options": ["sushi"]}}
+    entry = {"text": "We have €50.", "value": {"type": "budget", "limit": {"amount": 50, "currency": "EUR"}}}
     client.http.post("/projects/page-context/context", json=entry).raise_for_status()
-    room = client.decide("page-context", "Pizza or sushi?", people)["room_id"]
+    room = client.decide("page-context", "Pizza (€20) or sushi (€90)?", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.unfold("Why?")
-    tab.expect_text("context rules out sushi: “The sushi bar has shut.”")
+    tab.expect_text("context rules out sushi: “We have €50.”")
     tab.check_layout("context")
-
-
-def test_members_see_what_blocks_a_plan_but_not_for_whom(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    notes = {"abel": {"notes.md": "I am allergic to peanuts."}, "bria": {"notes.md": "I love curry."}}
-    people = client.create_group("page-plan", notes)
-    for uid in people:
-        client.opt_in(uid, "page-plan")
-    room = client.api.submit_plan(
-        project="page-plan", title="Dinner", items=[{"label": "Peanut curry on Friday"}]
-    ).room_id
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.expect_text("The plan needs changes")
-    expect(tab.page.locator(".plan")).not_to_contain_text("Abel")
-    tab.expect_text("Must change (1)")
-    tab.expect_text("Change: Replace or drop it")
-    tab.check_layout("plan")
-    room = client.api.submit_plan(
-        project="page-plan", title="Dinner", items=[{"label": "Peanut-free curry on Saturday"}]
-    ).room_id
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.press("Accept the plan")
-    tab.expect_text("Closed by the organiser")
 
 
 def test_times_are_on_the_viewers_clock_and_follow_their_hours(
@@ -170,18 +148,15 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]
 
 
-def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_superseded_decision_is_in_the_history(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-log", {"ida": {}, "jo": {}})
     for person in people:
         client.ask(person, "I love chess. I hate karaoke.")
     client.decide("page-log", "Party game: chess or karaoke?", people)
-    room = client.decide("page-log", "Entertainment: chess or karaoke?", people, wait_for_people=True)["room_id"]
-    tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
-    tab.press("This replaces it")
-    tab.expect_text("This question revisits a standing decision: “Party game: chess or karaoke?")
-    tab.check_layout("precedent")
-    client.api.close_room(room)
-    client.api.wait_for_room(room)
+    [first] = client.api.list_decisions("page-log")
+    client.decide("page-log", "Entertainment: chess or karaoke?", people, supersedes=[first.id])
+    tab.open_as(people[0], f"{server.url}/#/rooms/{first.room_id}")
+    tab.expect_text("This no longer holds.")
     tab.page.goto(f"{server.url}/#/projects/page-log/decisions")
     decisions = tab.page.get_by_role("list", name="Decisions").get_by_role("listitem")
     expect(decisions).to_have_count(1)

@@ -7,6 +7,7 @@ import pytest
 
 from actors.matching.job import build_matcher
 from actors.profile.forms import Form
+from parley.context import ProjectBriefing
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
@@ -32,11 +33,11 @@ async def world() -> TwinWorld:
     return world
 
 
-async def read_prompt(world: TwinWorld) -> str:
+async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, model=model, matcher=build_matcher(model))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,)))
+    await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,), **asked))
     (prompt,) = model.prompts
     return str(prompt)
 
@@ -45,6 +46,15 @@ async def test_it_sees_the_name_the_question_the_project_and_chat_turns(world: T
     await world.chat("ana", f"I like building small tools. {REMARK}")
     prompt = await read_prompt(world)
     assert [text for text in ("Ana", QUESTION, NOTE, REMARK) if text not in prompt] == []
+
+
+async def test_it_sees_the_current_notes_and_standing_decisions(world: TwinWorld) -> None:
+    briefing = ProjectBriefing(
+        notes=("Nobody works in August.",), decisions={"d": "Tests? Decided: Test every release."}
+    )
+    prompt = await read_prompt(world, briefing=briefing)
+    assert "Nobody works in August." in prompt
+    assert "Test every release." in prompt
 
 
 @pytest.mark.parametrize(
