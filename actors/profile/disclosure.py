@@ -97,7 +97,7 @@ class DisclosurePolicy:
         self.position = fold.position
         self.booking_version = fold.state.booking_version
         chosen = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
-        self.mode: SpeakingMode = chosen or "speak_for_me"
+        self.mode: SpeakingMode = "only_vote" if chosen == "only_vote" else "speak_for_me"
         self._releases_told = chosen is not None
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)

@@ -39,7 +39,7 @@ def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, cli
     tab.unfold("Why?")
     markdown = tab.download("Download the record").read_text()
     assert markdown.startswith("# Dinner\n\nDinner: sushi or pizza?")
-    assert "light" in markdown
+    assert "I love sushi" in markdown
     assert "loud" not in markdown
     tab.press("Withdraw", position)
     expect(tab.page.get_by_role("dialog")).to_contain_text("sushi")

@@ -31,6 +31,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
             search.fill(uid.title())
         page.locator(f"[name=member][value={uid}]").check()  # Other tests have namesakes.
     tab.press("Create")
+    tab.switch_to("Settings")  # Without sign-in, what she told her twin needs no consent, so she is not asked.
+    tab.follow("What my twin may share here")
     expect(page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.check_layout("sharing", height=1400)
     told = page.get_by_role("group", name="What you told your twin")
