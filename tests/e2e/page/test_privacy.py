@@ -57,7 +57,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.type("What else do you need to know?", "Who likes pizza?")
     tab.press("Get answers")
     tab.expect_text("Sam: Their twin does not know, or may not say.")
-    expect(page.get_by_text("I love pizza.")).to_have_count(2)  # only Tess's, in the brief and in her answer
+    expect(page.get_by_text("I love pizza.")).to_have_count(4)  # Rosalind's and Tess's, in the brief and answers
     tab.check_layout("brief")
 
     issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
