@@ -32,6 +32,7 @@ _ROOM_METHODS = (
     *_DEBATE_METHODS,
     Twin.write_position,
     Twin.write_reply,
+    Twin.list_busy_times,
     Twin.propose_days,
     Twin.cast_ballot,
     Twin.digest_limits,
@@ -184,6 +185,7 @@ class TwinHandle:
     answer_privately = Forwarded(Twin.answer_privately)
     check_proposal = Forwarded(Twin.check_proposal)
     write_objection = Forwarded(Twin.write_objection)
+    list_busy_times = Forwarded(Twin.list_busy_times)
     propose_days = Forwarded(Twin.propose_days)
     cast_ballot = Forwarded(Twin.cast_ballot)
     digest_limits = Forwarded(Twin.digest_limits)

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
+from datetime import date
 from functools import partial
 from typing import Self
 
@@ -18,7 +19,7 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
-from actors.rating.ballot import Cast, cast_ballot, propose_days
+from actors.rating.ballot import Cast, cast_ballot, list_busy_times, propose_days
 from actors.rating.conflicts import ConflictChecker, digest_limits, digest_stated_limits, drop_plain_views
 from actors.rating.evaluation import Evaluator
 from actors.rating.faithfulness import replay_votes
@@ -47,7 +48,7 @@ from parley.rooms.recommendations import (
     RecommendationRequest,
 )
 from parley.rooms.topics import may_have_topic
-from parley.schedule import Period
+from parley.schedule import Interval, Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
 
@@ -345,6 +346,11 @@ class Twin:
         """Propose the person's likes for the open issues, if any, after journaling the sources. Raises VoteError."""
         async with self._enter_room(proposal) as policy:
             return await self._build_speaker(policy, proposal).write_reply()
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return when the person is certainly not free on these days, without saying why. Raises VoteError."""
+        async with self._enter_room(question) as policy:
+            return list_busy_times(policy.profile, question, days)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue. Raises VoteError."""

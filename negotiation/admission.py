@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from negotiation.debate.state import Debate
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
-from negotiation.outcomes.responses import find_response, is_asked_again
+from negotiation.outcomes.responses import is_asked_again
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
@@ -21,12 +22,15 @@ from parley.rooms.submissions import (
     BallotAccepted,
     CandidateAnswer,
     CloseRequested,
+    Confided,
     DeadlineChanged,
     GroupSizeChanged,
     IssuesReviewed,
     Joined,
     Left,
+    ModeChanged,
     NoteCorrected,
+    Objected,
     PassRequested,
     Removed,
     Reopened,
@@ -51,7 +55,7 @@ def build_input_events(
     Raises:
         RequestError: The room does not accept it in its present state, or its person has sent too many (409).
     """
-    if isinstance(submission, Message | NoteCorrected | Withdrawal):
+    if isinstance(submission, Message | Confided | NoteCorrected | Withdrawal):
         return build_comment_events(history, submission, clock, reopen=reopen)
     return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
 
@@ -96,8 +100,8 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
             return last != submission or any(asked.is_binding for asked in history.list_open_questions(person))
-        case Agreed(person=person):
-            return find_response(history, person) != "agreed"
+        case Agreed() | Objected() | BallotAccepted() if history.get_config().has_debate:
+            return Debate(history).answers.get(submission.person) != submission  # as after a change of mind
         case BallotAccepted(person=person, question="", is_delegated=False):  # the ballot may show more by now
             offered = [target for option in history.last_count.options for target in option.parts]
             return not OwnVote(person, history.get_submissions()).has_accepted(offered)
@@ -116,7 +120,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case DeadlineChanged():
             return not history.list_since_closing(DeadlineChanged)
         case _:  # Callers compare a change of the group with the current state.
-            return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
+            return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged | ModeChanged)
 
 
 def build_follow_up(events: Sequence[StoredEvent], event: ActionRecorded, clock: Clock) -> NewEvent:

@@ -6,7 +6,7 @@ the twin's judgement, which the audit never overrules.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
@@ -23,6 +23,7 @@ from parley.rooms.ballots import Ballot, Clash, Rating, Veto
 from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
+from parley.schedule import Interval
 
 
 class AuditSource(Protocol):
@@ -83,6 +84,10 @@ class AuditedParticipant:
     ) -> Message | None:
         """Return the twin's objection, which needs no audit."""
         return await self._participant.write_objection(question, proposal, entry_ids)
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return the twin's busy times, which need no audit."""
+        return await self._participant.list_busy_times(question, days)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the twin's days, which need no audit."""

@@ -8,8 +8,9 @@ from negotiation.people.ballot_form import (
 )
 from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
+from negotiation.reader import Reader
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, Visibility
+from negotiation.visibility import Visibility
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import CandidateAnswer, Submission

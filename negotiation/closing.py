@@ -4,21 +4,22 @@ import logging
 from collections.abc import Awaitable, Callable, Collection
 
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
+from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.state import Debate
+from negotiation.ending import Ending, build_blank_tally, find_close_reason
 from negotiation.journal import RoomJournal, RoundSuperseded, book_result
-from negotiation.lifecycle import find_close_reason, list_lasting_questions
-from negotiation.questions import keep_most_urgent
-from negotiation.record import state_result
-from negotiation.state import CountState, RoomHistory
+from negotiation.lifecycle import list_lasting_questions
+from negotiation.records import state_result
+from negotiation.state import RoomHistory
 from negotiation.summary import add_summary
-from negotiation.tally import Count, build_blank_result
 from parley.errors import BookingConflict, ClosingConflict, RequestError, ServerError
-from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
+from parley.events.room import ResultReached, RoundFailed, Submitted
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
-from parley.rooms.ballots import CountedBallot
+from parley.ports import Learner
 from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, DeadlinePassed, Left
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PauseEnded
 from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
@@ -28,32 +29,32 @@ _OUTAGE_POLL_S = 30.0
 
 
 async def commit_result(
-    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None
+    journal: RoomJournal, ending: Ending, members: Collection[str], learner: Learner | None = None
 ) -> None:
-    """Write a round's result with the room's summary, after what has changed in its `count`.
+    """Write a round's result with the room's summary.
 
-    One that closes the room commits together with the bookings and memories of `members`.
+    One that closes the room commits together with the bookings and memories of `members`, and with what the `learner`
+    has their twins learn.
 
     Raises:
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
     """
     history = journal.history
-    record = history.current
-    if count and (changes := _list_changes(record, count)):
-        await journal.write(*changes)
-
-    closed_by = find_close_reason(history, result, members)
+    number = history.current.number
+    result = ending.result
     now = journal.clock.now()
-    if closed_by is None:
-        interim = result.replace(questions=keep_most_urgent(result.interim_questions))
-        await journal.write(add_summary(ResultReached(round=record.number, result=interim), history, now))
+    if ending.closed_by is None:
+        await journal.write(add_summary(ResultReached(round=number, result=result), history, now))
         return
 
-    final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
-    closing = ResultReached(round=record.number, result=final, closed_by=closed_by, checked_version=history.version)
+    final = result.replace(questions=list_lasting_questions(result, ending.closed_by))
+    closing = ResultReached(round=number, result=final, closed_by=ending.closed_by, checked_version=history.version)
     related = book_result(history, final, members)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
+    if learner:
+        for lesson in ending.lessons:
+            related += await learner.build_events(lesson)
 
     try:
         await journal.write(add_summary(closing, history, now), related=related)
@@ -61,25 +62,16 @@ async def commit_result(
         await journal.catch_up()
         if history.has_new_submissions:
             raise RoundSuperseded from conflict
-        await commit_result(journal, result, members)
+        await commit_result(journal, ending, members, learner)
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict
 
 
-def _list_changes(record: CountState, count: Count) -> list[RoomEvent]:
-    """Return the events that bring a round's stored pool and counted ballots up to date with a count."""
-    changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
-    for person in sorted({*record.counted, *count.counted}):
-        ballot = count.counted.get(person)
-        if ballot != record.counted.get(person):
-            changes.append(BallotCounted(ballot=ballot or CountedBallot(person=person, ratings=())))
-    return changes
-
-
 async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
     """Commit the result of a cancelled room. It replaces any earlier decision."""
-    await commit_result(journal, build_blank_result(journal.history, "cancelled"), members)
+    result = Result(outcome="cancelled", winner=None, tally=build_blank_tally(journal.history))
+    await commit_result(journal, Ending(result, "organiser"), members)
 
 
 async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
@@ -96,23 +88,29 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
     if journal.history.current.failures.count(failure) < MAX_FAILURES:
         return False
     log.error("room aborted after repeated failures", exc_info=error)
-    await commit_result(journal, build_blank_result(journal.history, "failed"), members)
+    result = Result(outcome="failed", winner=None, tally=build_blank_tally(journal.history))
+    closed_by = find_close_reason(journal.history, result, has_all_answers=False)
+    await commit_result(journal, Ending(result, closed_by), members)
     return True
 
 
 async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None) -> None:
-    """Record that the deadline or the retry of a count is due, or else set the alarm for what comes next."""
+    """Record that the deadline, a pass or the retry of a count is due, or else set the alarm for what comes next."""
     history = journal.history
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
+    pass_at = find_next_pass(Debate(history)) if history.get_config().has_debate else None
+    next_at = retry_at or pass_at  # After a failure, the pass waits for a round that succeeds.
 
-    if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
+    if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):
         if await journal.set_alarm(deadline):
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
-    elif retry_at is None:
+    elif next_at is None:
         await journal.clear_alarm()
-    elif await journal.set_alarm(retry_at):
-        if history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
+    elif await journal.set_alarm(next_at):
+        if retry_at is None:
+            await journal.write(Submitted(submission=PauseEnded()))
+        elif history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
             await journal.set_alarm(retry_at, _OUTAGE_POLL_S)
         else:
             await journal.write(Submitted(submission=CountRetried()))

@@ -4,12 +4,15 @@ A command is needed where that depends on the room's state, as for a vote that n
 Any other submission is its own command. Nothing here reads a store.
 """
 
-from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import override
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
+from negotiation.config import choose_mode
+from negotiation.debate.commands import read_answer, require_proposal
+from negotiation.debate.state import Debate
+from negotiation.inputs import RoomCommand, RoomInput
 from negotiation.messages import write_comment, write_hiding, write_note
 from negotiation.people.ballot_form import BallotAnswer, Ratings
 from negotiation.people.ballot_paper import BallotPaper
@@ -17,41 +20,27 @@ from negotiation.seats import Approval, is_needed, require_seat, require_speaker
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import StoredEvent
-from parley.rooms.debate import Message
+from parley.rooms.config import Mode
 from parley.rooms.submissions import (
     Agreed,
     BallotAccepted,
     Joined,
     Left,
-    PassRequested,
+    ModeChanged,
+    Objected,
     Removed,
     RoomCancelled,
     Submission,
+    Vote,
 )
 
 
 @dataclass(frozen=True)
-class RoomInput:
-    """A submission, with what comes with a vote.
+class VoteInput(RoomInput):
+    """A vote, with the options that it refers to, and the person's reason for their twin."""
 
-    Attributes:
-        paper: The issues and options that it refers to. By default, the current ones.
-        why: The person's reason, for their twin.
-        comment: Posted in the same transaction.
-    """
-
-    submission: Submission
     paper: BallotPaper | None = None
     why: str = ""
-    comment: Message | None = None
-
-
-class RoomCommand(ABC):
-    """A request whose meaning depends on the room's state."""
-
-    @abstractmethod
-    def read(self, history: RoomHistory) -> RoomInput | None:
-        """Return what it submits to this room, or None if it has no effect. Raises RequestError (404, 409, 422)."""
 
 
 type Command = RoomCommand | Submission
@@ -102,22 +91,8 @@ class CastVote(RoomCommand):
 
         why = (self.why or "").strip()
         comment = write_comment(history, self.person, why) if self.post_why and why else None
-        return RoomInput(
-            vote.replace(version=history.get_submissions().version), paper, "" if comment else why, comment
-        )
-
-
-@dataclass(frozen=True)
-class Agree(RoomCommand):
-    """A participant's own yes to the proposal with this ID. A poll refuses it."""
-
-    person: str
-    option: str
-
-    @override
-    def read(self, history: RoomHistory) -> RoomInput:
-        require_seat(history.get_config(), self.person)
-        return RoomInput(Agreed(person=self.person, option=self.option))
+        cast = vote.replace(version=history.get_submissions().version)
+        return VoteInput(cast, comment, paper, "" if comment else why)
 
 
 @dataclass(frozen=True)
@@ -160,11 +135,12 @@ class AcceptBallot(RoomCommand):
 
 @dataclass(frozen=True)
 class AnswerQuestion(RoomCommand):
-    """A person's answer to the question with the ID `question`."""
+    """A person's answer to the question with the ID `question`. Words for the mediator are posted with `tell_group`."""
 
     person: str
     question: str
     answer: str
+    tell_group: bool = False
 
     @override
     def read(self, history: RoomHistory) -> RoomInput:
@@ -173,6 +149,9 @@ class AnswerQuestion(RoomCommand):
         question = history.find_question(self.question)
         if question is None or question.person != person:
             raise RequestError(f"{person} was asked no such question.", 404, "Load the inbox again.")
+
+        if history.get_config().has_debate:
+            return read_answer(history, question, self.answer, tell_group=self.tell_group)
 
         answer = build_ballot_paper(history).parse_answer(question, self.answer)
         check_answer(history, question, answer)
@@ -219,18 +198,25 @@ class HideMessage(RoomCommand):
 
 
 @dataclass(frozen=True)
-class RequestPass(RoomCommand):
-    """A participant, or the organiser, asks the twins to debate again. A poll refuses it."""
+class SwitchMode(RoomCommand):
+    """The organiser turns a debate into a poll or back, before anybody has answered or while there is no proposal."""
 
-    person: str | None
-    is_organiser: bool = False
+    mode: Mode
 
     @override
-    def read(self, history: RoomHistory) -> RoomInput:
-        if self.is_organiser:
-            return RoomInput(PassRequested())
-        require_speaker(history.get_config(), self.person)
-        return RoomInput(PassRequested(person=self.person))
+    def read(self, history: RoomHistory) -> RoomInput | None:
+        config = history.get_config()
+        if config.mode == self.mode:
+            return None
+        if config.is_plan or choose_mode(self.mode, config.proposal, has_llm=bool(config.model)) != self.mode:
+            advice = "A debate needs an LLM and cannot be secret, and a plan is always a debate."
+            raise RequestError(f"This room cannot become a {self.mode}.", 409, advice)
+
+        answers = [answer for kind in (Vote, Agreed, Objected) for answer in history.get_submissions().select(kind)]
+        answers += history.get_submissions().select(BallotAccepted)
+        if answers and not (config.has_debate and Debate(history).proposal is None):
+            raise RequestError("Somebody has already answered.", 409, "Close this room, and follow it with a poll.")
+        return RoomInput(ModeChanged(mode=self.mode))
 
 
 @dataclass(frozen=True)
@@ -274,6 +260,7 @@ class TakeSeat:
         if self.vote is None:
             return None
         if isinstance(self.vote, Agreed):
+            require_proposal(history, self.vote.proposal)
             return RoomInput(self.vote)
         if self.seen_version is None:
             return self.vote.parse(history)

@@ -8,16 +8,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from parley.events.room import (
+    MessageWritten,
+    NoteExtended,
+    PersonAsked,
     PositionWritten,
+    ProposalMade,
     RoundStarted,
     Submitted,
-    TwinReplied,
 )
 from parley.journal import StoredEvent
 from parley.options import Candidate
-from parley.rooms.debate import Message, Opening, Source, SpeakingMode, Withdrawal
+from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, Submission
+from parley.rooms.submissions import Confided, GuestsAdmitted, NoteCorrected, Submission
 
 
 @dataclass
@@ -67,7 +71,9 @@ class Conversation:
     """A room's words. Every list is oldest first, and includes what is hidden; the methods leave that out.
 
     Attributes:
-        contributions: Those of all the other lists.
+        contributions: Those of all the other lists, and the entries that twins have added to their notes.
+        confidences: What people have written to the mediator alone.
+        texts: The mediator's proposals, and its questions to people.
         openings: Each twin's latest, by person.
         opened_at: The stream version of each of those.
     """
@@ -76,9 +82,11 @@ class Conversation:
         self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
+        self.confidences: list[Contribution[Confided]] = []
+        self.texts: list[Contribution[Proposal | PrivateQuestion]] = []
         self.openings: dict[str, Opening] = {}
         self.opened_at: dict[str, int] = {}
-        self._round_starts = [0]  # stream versions
+        self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
@@ -101,6 +109,10 @@ class Conversation:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
         standing = {posted.content.id for posted in self.messages if posted.hidden_at is None}
         return [posted.content.id for posted in self.messages if posted.content.id not in standing]
+
+    def list_hidden_versions(self) -> set[int]:
+        """Return the stream versions of the events that have hidden words."""
+        return {contribution.version for contribution in self.contributions if contribution.hidden_at}
 
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
@@ -142,9 +154,9 @@ class Conversation:
         return [posted for posted in self.messages if posted.person == person and posted.content.kind == "position"]
 
     def may_reply(self, person: str) -> bool:
-        """Return whether a twin speaks for its person, and none of its messages here was withdrawn or hidden."""
+        """Return whether a twin does not only vote, and none of its messages here was withdrawn or hidden."""
         said = {posted.content.id for posted in self.messages if posted.person == person and not posted.is_own}
-        return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
+        return self.get_mode(person) != "only_vote" and said.isdisjoint(self._withdrawn)
 
     def list_proposed(self, input_version: int, end: int) -> list[Mapping[str, tuple[Candidate, ...]]]:
         """Return the candidates that messages add to a round, by issue name. See `Contribution.stands_in`."""
@@ -160,17 +172,25 @@ class Conversation:
                 self._record_submission(submission, version)
             case RoundStarted():
                 self._racing.clear()
-                self._round_starts.append(version)
+                self._turn_starts.append(version)
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
-            case TwinReplied(message=message):
+            case MessageWritten(message=message):
                 self._add_message(self.messages, message, version)
+                if message.person == MEDIATOR:
+                    self._turn_starts.append(version)
+            case NoteExtended(person=person, entries=entries):
+                self._add([], Contribution(entries, version, person, [source.id for source in entries]))
+            case ProposalMade(proposal=text) | PersonAsked(question=text) if text:
+                self._add(self.texts, Contribution(text, version, is_derived=True))
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in what a submission says or withdraws."""
         match submission:
             case Message():
                 self._add_message(self.messages, submission, version)
+            case Confided(id=id, person=person):
+                self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()
                 self._add(self.notes, Contribution(note, version, person, [id], is_own=True))
@@ -207,9 +227,10 @@ class Conversation:
             for earlier in self._list_positions(message.person):
                 earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
 
-        is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
+        is_own = not message.by_twin
+        is_derived = not (is_own or message.kind == "position" or message.proposed)  # Code words what is proposed.
         ids = [message.id, *message.cited]
-        self._add(to, Contribution(message, version, message.person, ids, not message.by_twin, is_derived))
+        self._add(to, Contribution(message, version, message.person or None, ids, is_own, is_derived))
 
     def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
         """Append a contribution to a list, and apply the withdrawals that came while it was being written."""
@@ -241,11 +262,11 @@ class Conversation:
     def _place(self, posted: Contribution[Message]) -> tuple[int, str, str]:
         """Return the sort key that gives a message its place in the conversation.
 
-        Within a round, twins speak in turn, whichever of them was quicker.
+        Twins that speak at once are put in turn, whichever of them was quicker.
         """
-        if posted.is_own:
+        if posted.is_own or posted.person is None:
             return posted.version, "", ""
-        start = max(version for version in self._round_starts if version < posted.version)
+        start = max(version for version in self._turn_starts if version < posted.version)
         return start, posted.content.kind, posted.content.person
 
 

@@ -117,7 +117,7 @@ class _Decision:
         self._record = record
         self._result = result
         self._config = history.get_config(record)
-        self._proposal = self._config.proposal
+        self._proposal = result.frame(self._config.proposal)
 
     def book(self) -> dict[str, Booking]:
         """Build each participant's booking of the winner's times and work.
@@ -131,7 +131,7 @@ class _Decision:
 
         has_work = bool(proposal.tasks)
         parts = list(self._list_timed_parts(winner))
-        ballots = self._record.ballots
+        ballots = self._record.verdicts if self._result.resolution else self._record.ballots
         absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
 
         bookings: dict[str, Booking] = {}

@@ -1,15 +1,13 @@
-"""When a count closes a room, and what a room accepts in each state. Nothing here reads a store or a clock.
+"""What a room accepts in each state. Nothing here reads a store or a clock.
 
 draft --confirm--> open --close--> closed        any state --cancel--> cancelled
                      ^----reopen-----'
 """
 
-from collections.abc import Collection
 from datetime import datetime
 
-from negotiation.deadline import find_deadline, has_noted_deadline
+from negotiation.deadline import find_deadline
 from negotiation.options.opinions import Opinions, has_passed
-from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.config import CloseReason
@@ -18,12 +16,16 @@ from parley.rooms.outcomes import Question
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     Agreed,
+    BallotAccepted,
     CloseRequested,
     ContextChanged,
     DeadlineChanged,
     GuestsAdmitted,
     IssuesReviewed,
+    ModeChanged,
+    Objected,
     PassRequested,
+    PlanSubmitted,
     ProfileChanged,
     Reopened,
     RoomAnswer,
@@ -32,44 +34,6 @@ from parley.rooms.submissions import (
 )
 
 _HOW_TO_REOPEN = "Reopen it first, or ask its organiser to. If its result is not possible for you, tell your twin why."
-
-
-def find_close_reason(history: RoomHistory, result: Result, members: Collection[str]) -> CloseReason | None:
-    """Return why the current round's `result` closes the room. None: the room stays open.
-
-    Only `members`, who have access to the room, are awaited.
-    """
-    if result.outcome == "cancelled":
-        return "organiser"
-    if history.has_new_submissions or (result.outcome == "failed" and history.has_result):
-        return None
-
-    if history.list_since_closing(CloseRequested):
-        return "organiser"
-    if has_noted_deadline(history):
-        return "deadline"
-
-    if result.waiting_for:
-        return None
-    if not history.get_config().wait_for_people:
-        return "twins"
-    return "answered" if _has_all_answers(history, result, members) else None
-
-
-def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
-    """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
-
-    A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
-    """
-    is_complete = result.turnout is not None and result.turnout.is_complete
-    reopenings = history.list_since_closing(Reopened)
-    if not reopenings:
-        return is_complete and not has_doubted_vote(history, result, members)
-    if result.winner is None or any(reopening.stays_open for reopening in reopenings):
-        return False
-
-    decided = history.closings[-1].result
-    return is_complete or bool(decided and decided.winner and decided.winner.is_same_result(result.winner))
 
 
 def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Question]:
@@ -102,6 +66,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
 
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
+    if _is_mark(submission) and history.get_config().has_debate:
+        raise RequestError("A debate has no ballot to mark.", 409, "Agree or object to its proposal.")
     if isinstance(submission, PassRequested):
         _check_pass(history)
     if submission.kind == "note" and not _takes_note(history, now):
@@ -109,7 +75,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
 
     match history.status:
         case "draft":
-            if isinstance(submission, Vote | Agreed | RoomAnswer | CloseRequested | Reopened):
+            if isinstance(submission, Vote | Agreed | Objected | RoomAnswer | CloseRequested | Reopened):
                 raise RequestError("The room is still a draft.", 409, "Its organiser has to confirm the question.")
             return [submission]
         case "open":
@@ -118,6 +84,11 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             return _admit_while_closed(history, submission, now)
         case "cancelled":
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
+
+
+def _is_mark(submission: Submission) -> bool:
+    """Return whether a submission marks options, or accepts a twin's marks."""
+    return isinstance(submission, Vote) or (isinstance(submission, BallotAccepted) and not submission.is_delegated)
 
 
 def _check_guests(history: RoomHistory) -> None:
@@ -160,25 +131,15 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     A comment costs its author's ballot, so the room counts what their twin learns from it before it closes by itself.
 
     Raises:
-        RequestError: Voting has ended, or there is nothing to agree to (409).
+        RequestError: Voting has ended (409).
     """
-    if submission.kind == "comment" and not _has_voting_ended(history, now):
+    if submission.kind in ("comment", "confidence") and not _has_voting_ended(history, now):
         return [ProfileChanged(person=submission.person), submission]
-    if not isinstance(submission, Vote | Agreed | Reopened):
+    if not isinstance(submission, Vote | Agreed | Objected | Reopened):
         return [submission]
     if _has_voting_ended(history, now):
         raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
-    if isinstance(submission, Agreed):
-        _check_agreement(history)
     return [] if isinstance(submission, Reopened) else [submission]
-
-
-def _check_agreement(history: RoomHistory) -> None:
-    """Raise RequestError (409), because the room has no proposal to agree to."""
-    if not history.get_config().has_debate:
-        advice = "Mark the options on your ballot, say that it looks right, or leave it to your twin."
-        raise RequestError("A poll has no proposal to agree to.", 409, advice)
-    raise RequestError("There is no proposal yet.", 409, "Read the room again later.")
 
 
 def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
@@ -198,7 +159,7 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
     assert result is not None
     if result.winner is None:
         return False
-    opinions = Opinions(history.build_proposal(history.current), {}, now)
+    opinions = Opinions(result.frame(history.build_proposal(history.current)), {}, now)
     ends = [candidate.end for choice in result.winner.choices for candidate in choice.candidates if candidate.end]
     return has_passed(result.winner, opinions) or (bool(ends) and max(ends) <= now)
 
@@ -227,7 +188,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
             return []
         case IssuesReviewed():
             raise RequestError("The room is closed.", 409, "Send `reopen` with your change to have it counted again.")
-        case Vote() | Agreed() | RoomAnswer() | DeadlineChanged():
+        case Vote() | Agreed() | Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted() | ModeChanged():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
         case _:
             return [submission]

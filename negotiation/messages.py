@@ -9,7 +9,7 @@ from parley.identity import derive_id
 from parley.journal import NewEvent
 from parley.ports import Clock
 from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.submissions import NoteCorrected
+from parley.rooms.submissions import Confided, NoteCorrected
 from parley.text.credentials import has_credentials
 
 MAX_MESSAGES = 50
@@ -53,6 +53,17 @@ def write_comment(
     return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
 
 
+def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> Confided:
+    """Return a person's words for the mediator alone. A retry gets the same ID. Raises RequestError (422).
+
+    Args:
+        replies_to: The ID of the question, or of the proposal's message, that they answer.
+    """
+    _refuse_credentials(text)
+    id = derive_id("confidence", history.get_config().proposal.room, person, replies_to, text)
+    return Confided(id=str(id), person=person, text=text, replies_to=replies_to)
+
+
 def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
     """Return a person's own confidential note. A retry gets the same ID. Raises RequestError (409, 422)."""
     _require_debate(history)
@@ -69,8 +80,8 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     Raises:
         RequestError: It is missing, or somebody else's. Both get the same answer (404).
     """
-    for written in history.conversation.messages:
-        if written.content.id == id and person in (None, written.person):
+    for written in (*history.conversation.messages, *history.conversation.confidences):
+        if written.content.id == id and written.person and person in (None, written.person):
             return Withdrawal(person=written.content.person, message=id)
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
 
@@ -78,13 +89,13 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
 def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
     """Return the withdrawal by which an organiser hides a posted message. Raises RequestError (404)."""
     for posted in history.conversation.messages:
-        if posted.content.id == id:
+        if posted.content.id == id and posted.person:
             return Withdrawal(person=posted.content.person, message=id, by_organiser=True)
     raise RequestError("The room has no such message.", 404, "Use an ID from its `conversation`.")
 
 
 def build_comment_events(
-    history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock, *, reopen: bool = False
+    history: RoomHistory, said: Message | Confided | NoteCorrected | Withdrawal, clock: Clock, *, reopen: bool = False
 ) -> list[NewEvent]:
     """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""
     if said in history.get_submissions().get_own(said.person).values():

@@ -10,9 +10,10 @@ from negotiation.people.ballot_form import BallotSection, Ratings
 from negotiation.people.config_changes import was_removed
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
+from negotiation.reader import Reader
 from negotiation.reopening import Role, may_reopen
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, Visibility
+from negotiation.visibility import Visibility
 from parley.options import Option
 from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.debate import Withdrawal

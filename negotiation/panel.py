@@ -27,9 +27,9 @@ from parley.events.room import (
     CandidatesParsed,
     ContextRead,
     DaysProposed,
+    MessageWritten,
     PositionWritten,
     TwinAbsent,
-    TwinReplied,
 )
 from parley.identity import derive_id
 from parley.llm.cause import get_llm_time
@@ -45,7 +45,7 @@ from parley.system.concurrency import BATCH_SIZE
 log = logging.getLogger(__name__)
 
 _MAX_REASON_LENGTH = 300
-_MAX_RENEWALS = 3  # An import can bring new limits faster than its twin votes.
+MAX_RENEWALS = 3  # An import can bring new limits faster than its twin votes.
 _CANDIDATES = TypeAdapter(list[Candidate])
 
 type ActivateTwin = Callable[[str], Awaitable[None]]
@@ -113,55 +113,53 @@ class Panel:
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
         self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
 
+    @property
+    def briefing(self) -> ProjectBriefing:
+        """What the room's project knows that bears on its question."""
+        return self._context.briefing
+
+    def list_present(self, people: Iterable[str]) -> list[str]:
+        """Return those of these people who have a twin here, as they do while they have access to the room."""
+        return [person for person in people if person in self._participants]
+
     # Words
 
-    async def write_positions(self, people: Iterable[str]) -> None:
-        """Journal the position and the note of each of these people's twins. A failure of the LLM is in its opening."""
-        asked = self._config.proposal
-        may_add = may_add_options(self._history)
+    async def write_position(self, person: str, heard: Sequence[Message]) -> list[Message]:
+        """Take a twin's first turn: journal its position and its note, and return the position if it is posted.
 
-        async def ask(person: str) -> None:
-            """Journal one twin's opening, or an empty one if it does not answer."""
-            try:
-                opening = await self._call(person, lambda twin: twin.write_position(asked))
-            except VoteError as cause:
-                log.info("a twin wrote no position: %s", cause)
-                opening = Opening(person=person, is_absent=person in self._participants)
+        The twin reads nothing of what it has `heard`, so that nobody's words can steer what it discloses.
+        """
+        asked = self._config.proposal.replace(briefing=self.briefing)
+        opening = await self.try_call(person, lambda twin: twin.write_position(asked))
+        opening = opening or Opening(person=person, is_absent=True)
 
-            position = self._sign(opening.position, person, "position")
-            if position and not may_add:
-                position = position.replace(proposed={})
-            await self._journal.write_answer(PositionWritten(opening=opening.replace(person=person, position=position)))
+        position = opening.position and self._sign(opening.position, person, "position")
+        if position and not may_add_options(self._history):
+            position = position.replace(proposed={})
+        await self._journal.write_answer(PositionWritten(opening=opening.replace(person=person, position=position)))
+        return [said for said in self._conversation.list_messages() if said == position and said not in heard]
 
-        await run_together(map(ask, people))
-
-    async def propose_likes(self, people: Iterable[str]) -> None:
-        """Ask these people's twins for further options, and journal the replies that are new."""
+    async def propose_likes(self, person: str, heard: Sequence[Message]) -> list[Message]:
+        """Take a twin's turn in a deadlocked poll: post further options, unless it has done so."""
         listed = self._history.merge_candidates(self._record)
         opened = listed.replace(rules=listed.rules.replace(other_options_welcome=True))
-        said = {message.id for message in self._conversation.list_messages()}
+        reply = await self.try_call(person, lambda twin: twin.write_reply(opened)) if opened.open_issues else None
+        if reply is None or any((said.person, said.text) == (person, reply.text) for said in heard):
+            return []
+        return [await self.post(reply, person, "reply")]
 
-        async def ask(person: str) -> None:
-            """Journal one twin's reply, if it has one."""
-            try:
-                reply = self._sign(await self._call(person, lambda twin: twin.write_reply(opened)), person, "reply")
-            except VoteError as cause:
-                log.info("a twin wrote no reply: %s", cause)
-                return
-            if reply and reply.id not in said:
-                await self._journal.write_answer(TwinReplied(person=person, message=reply))
+    async def post(self, message: Message, person: str, kind: MessageKind) -> Message:
+        """Journal a message of this person's twin, and return it as it is posted."""
+        signed = self._sign(message, person, kind)
+        await self._journal.write_answer(MessageWritten(message=signed))
+        return signed
 
-        if opened.open_issues:
-            await run_together(map(ask, people))
-
-    def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
+    def _sign(self, message: Message, person: str, kind: MessageKind) -> Message:
         """Return a twin's message with its ID, person and kind set by the room.
 
         Thus no twin can speak as its person, or for another.
         """
-        if message is None:
-            return None
-        id = str(derive_id("message", self._config.proposal.room, person, kind, message.text))
+        id = str(derive_id("message", self._config.proposal.room, person, message.replies_to or kind, message.text))
         return message.replace(id=id, person=person, kind=kind, by_twin=True)
 
     # Options
@@ -184,10 +182,8 @@ class Panel:
 
     async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
         """Ask a twin for days for the open time issues, and journal them if they have changed."""
-        try:
-            days = await self._call(person, lambda twin: twin.propose_days(asked))
-        except VoteError as cause:
-            log.info("a twin proposed no days: %s", cause)
+        days = await self.try_call(person, lambda twin: twin.propose_days(asked))
+        if days is None:
             return
 
         times = {issue.name for issue in asked.open_issues if issue.subject_kind == "time"}
@@ -203,7 +199,7 @@ class Panel:
 
     async def renew_outdated_ballots(self) -> None:
         """Ask again each twin whose ballot is older than its person's hard limits. A room does so before it closes."""
-        for _ in range(_MAX_RENEWALS):
+        for _ in range(MAX_RENEWALS):
             are_outdated = await run_together(map(self._is_outdated, self._people))
             if not any(are_outdated):
                 return
@@ -277,6 +273,16 @@ class Panel:
         return bases
 
     # Calls
+
+    async def try_call[Answer](
+        self, person: str, ask: Callable[[Participant], Coroutine[Any, Any, Answer]]
+    ) -> Answer | None:
+        """Call a person's twin within its time limit. Return None if it is missing, late or fails."""
+        try:
+            return await self._call(person, ask)
+        except VoteError as cause:
+            log.info("a twin did not answer: %s", cause)
+            return None
 
     async def _call[Answer](self, person: str, ask: Callable[[Participant], Coroutine[Any, Any, Answer]]) -> Answer:
         """Call a person's twin within its time limit. Raises VoteError if it is missing, late or fails.

@@ -1,20 +1,27 @@
 """One round of a poll.
 
-statements, without an LLM -> ballots -> count -> if it closes, ballots on the latest limits -> commit
+statements, without an LLM -> ballots -> count -> if it closes, ballots on the latest limits
 """
 
 import asyncio
 from collections.abc import Collection
 from functools import partial
 
-from negotiation.closing import commit_result
+from negotiation.ending import Ending, find_close_reason
 from negotiation.journal import RoomJournal, RoundSuperseded
-from negotiation.lifecycle import find_close_reason
+from negotiation.lifecycle import list_lasting_questions
+from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.panel import Panel
+from negotiation.questions import keep_most_urgent
+from negotiation.state import CountState, RoomHistory
 from negotiation.statements import Statements
 from negotiation.tally import Count, count_room
 from negotiation.turns import Chat
-from parley.rooms.submissions import ProfileChanged, Vote
+from parley.events.room import BallotCounted, PoolBuilt, RoomEvent
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.config import CloseReason
+from parley.rooms.results import Result
+from parley.rooms.submissions import ProfileChanged, Reopened, Vote
 
 
 class Poll:
@@ -35,8 +42,8 @@ class Poll:
         self._chat = chat
         self._counts: dict[int, Count] = {}  # by stream version
 
-    async def decide(self) -> None:
-        """Count the round, and commit its result. A vote alone asks no twin for a ballot.
+    async def decide(self) -> Ending:
+        """Count the round, and journal what has changed in its count. A vote alone asks no twin for a ballot.
 
         Raises:
             RoundSuperseded: Something has come in meanwhile that calls for a new round.
@@ -45,14 +52,24 @@ class Poll:
             await Statements(self._history, self._twins, self._members, self._is_deadlocked).post(self._chat)
 
         count = await self._count()
-        if find_close_reason(self._history, count.result, self._members):
+        if self._find_close_reason(count.result):
             await self._twins.renew_outdated_ballots()
             count = await self._count()
 
         if self._is_superseded():
             raise RoundSuperseded
 
-        await commit_result(self._journal, count.result, self._members, count)
+        if changes := _list_changes(self._history.current, count):
+            await self._journal.write(*changes)
+
+        result = count.result
+        closed_by = self._find_close_reason(result)
+        questions = list_lasting_questions(result, closed_by) if closed_by else result.interim_questions
+        return Ending(result.replace(questions=keep_most_urgent(questions)), closed_by)
+
+    def _find_close_reason(self, result: Result) -> CloseReason | None:
+        has_all_answers = _has_all_answers(self._history, result, self._members)
+        return find_close_reason(self._history, result, has_all_answers=has_all_answers)
 
     async def _count(self) -> Count:
         """Collect the ballots that are missing or out of date, and count them with people's own votes."""
@@ -78,3 +95,29 @@ class Poll:
         """
         can_wait = (Vote, ProfileChanged) if self._config.wait_for_people else Vote
         return any(not isinstance(submission, can_wait) for submission in self._history.list_new_submissions())
+
+
+def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
+    """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
+
+    A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
+    """
+    is_complete = result.turnout is not None and result.turnout.is_complete
+    reopenings = history.list_since_closing(Reopened)
+    if not reopenings:
+        return is_complete and not has_doubted_vote(history, result, members)
+    if result.winner is None or any(reopening.stays_open for reopening in reopenings):
+        return False
+
+    decided = history.closings[-1].result
+    return is_complete or bool(decided and decided.winner and decided.winner.is_same_result(result.winner))
+
+
+def _list_changes(record: CountState, count: Count) -> list[RoomEvent]:
+    """Return the events that bring a round's stored pool and counted ballots up to date with a count."""
+    changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
+    for person in sorted({*record.counted, *count.counted}):
+        ballot = count.counted.get(person)
+        if ballot != record.counted.get(person):
+            changes.append(BallotCounted(ballot=ballot or CountedBallot(person=person, ratings=())))
+    return changes

@@ -7,16 +7,15 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
-from string import digits
-from zoneinfo import ZoneInfo
 
 from negotiation.goals import describe_assumption
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import find_answer
+from negotiation.reader import Reader
 from negotiation.rules.registry import describe_win
 from negotiation.state import RoomHistory
 from negotiation.understanding import describe_ignored_dates
-from negotiation.visibility import Reader, Visibility
+from negotiation.visibility import Visibility
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
 from parley.issues import Issue
@@ -32,7 +31,6 @@ from parley.text.quotation import quote_text
 
 _MAX_LISTED = 6
 _MAX_QUOTE_LENGTH = 240
-_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
 _TITLES: dict[SectionName, str] = {
     "decision": "Decision",
     "reasons": "Reasons",
@@ -88,16 +86,10 @@ _PLAIN_RULES = ("star", "approval")
 """The voting rules that a record does not name."""
 
 
-def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
-    """Return the record of a room in any state. It is meant to be passed on, so it lacks the reader's own part."""
+def complete_record(history: RoomHistory, reader: Reader, blank: DecisionRecord) -> DecisionRecord:
+    """Return a record that has only its title and byline with the poll's result, in any state of the room."""
     shown = Visibility(history, replace(reader, person=None))
-    record = DecisionRecord(
-        title=history.get_config().short_title,
-        question=history.get_config().proposal.question,
-        status=history.status,
-        byline=_write_byline(history),
-        headline=_write_headline(shown),
-    )
+    record = blank.replace(headline=_write_headline(shown))
 
     sealed = shown.round.result
     result = shown.result
@@ -116,7 +108,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     return record.replace(count=writer.write_count_line(), sections=sections)
 
 
-def state_result(history: RoomHistory, result: Result) -> str:
+def state_poll_result(history: RoomHistory, result: Result) -> str:
     """Return code's headline for a closing. It may be kept for good, as it has no words that anybody can withdraw."""
     return _state_outcome(history.get_config().proposal, result)
 
@@ -128,28 +120,6 @@ def label_winner(winner: Option, asked: RoomQuestion) -> str:
         return format_option(winner, asked.issues)
     others = (choice.label for choice in winner.choices if choice.issue not in tasks)
     return " · ".join([*others, f"a split of {len(tasks)} tasks"])
-
-
-def format_markdown(record: DecisionRecord) -> str:
-    """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
-    blocks = [f"# {_escape(record.title)}"]
-    if record.question != record.title:
-        blocks.append(_escape(record.question))
-    blocks += [_escape(record.byline), f"**{_escape(record.headline)}**"]
-    for section in record.sections:
-        blocks += [f"## {_escape(section.title)}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
-    return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
-
-
-def _write_byline(history: RoomHistory) -> str:
-    """Return the line with the day on which the room was asked or closed, and its participants."""
-    closing = history.current.result_event if history.status == "closed" else None
-    config = history.get_config(history.current if closing else None)
-    proposal = config.proposal
-    at = closing.occurred_at if closing else proposal.asked_at
-    day = at.astimezone(ZoneInfo(proposal.timezone))
-    names = config.format_names(proposal.participants or ["none"])
-    return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
 
 
 def _lacks_majority(asked: RoomQuestion, result: Result) -> bool:
@@ -666,14 +636,3 @@ def _join(items: Iterable[str]) -> str:
 def _capitalise(label: str) -> str:
     """Return a label as it begins a sentence. "iPad" keeps its spelling."""
     return label[0].upper() + label[1:] if label.partition(" ")[0].islower() else label
-
-
-def _escape(text: str) -> str:
-    """Put text on one line, and disarm its inline markup and any list marker at its start."""
-    line = " ".join(text.split())
-    line = "".join(char for char in line if char >= " ").translate(_ESCAPES)  # a terminal would obey control characters
-
-    rest = line.lstrip(digits)
-    if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
-        return f"{line.removesuffix(rest)}\\{rest}"
-    return line

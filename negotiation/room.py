@@ -9,27 +9,28 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
-from negotiation.closing import cancel_room, record_failure, unseat_erased, watch_deadline
+from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
 from negotiation.deadline import find_llm_time, is_closing
+from negotiation.debate.mediator import Mediator
+from negotiation.debate.rounds import DebateRound
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
 from negotiation.polling import Poll
 from negotiation.summary import summarise_room
-from negotiation.turns import Chat, Turn
+from negotiation.turns import Chat, Team
 from parley.errors import RequestError
 from parley.events.room import RoomSummarised
 from parley.llm.cause import limit_llm_time
-from parley.ports import Participant
+from parley.ports import Learner, Participant
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Message
 from parley.rooms.results import Result
 
 
-async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """Give the turns to the agents of an AutoGen team. This is the `Chat` of a server."""
-    from negotiation.group_chat import run_team  # Only a process in which twins speak loads AutoGen.
+def form_group_chat(people: Sequence[str]) -> Team:
+    """Return an AutoGen team for these people's twins. This is the `Chat` of a server."""
+    from negotiation.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 
-    await run_team(opening, twins, mediator)
+    return GroupChat(people)
 
 
 class Room:
@@ -40,6 +41,8 @@ class Room:
         participants: The twins by person ID. People who have left the project are missing.
         journal: The room's event stream.
         chat: Orders the turns of the twins that speak. By default, an AutoGen team does.
+        mediator: Leads a debate. A poll needs none.
+        learner: Lets twins learn that their people agreed to what a debate adopts.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
@@ -51,9 +54,11 @@ class Room:
         config: RoomConfig,
         participants: Mapping[str, Participant],
         journal: RoomJournal,
-        chat: Chat = hold_group_chat,
+        chat: Chat = form_group_chat,
+        mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
+        learner: Learner | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
@@ -63,6 +68,8 @@ class Room:
         self._journal = journal
         self._history = journal.history
         self._chat = chat
+        self._mediator = mediator
+        self._learner = learner
         self._context = RoundContext(journal, project)
         self._load_twins = load_twins
         self._activate_twin = activate_twin
@@ -150,8 +157,10 @@ class Room:
         was_closing = is_closing(history)
         edits = history.get_submissions(history.current).version
 
+        mode = history.get_config(history.current).mode
+
         def is_stopped() -> bool:
-            is_edited = history.get_submissions().version != edits
+            is_edited = history.get_submissions().version != edits or history.get_config().mode != mode
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
         with limit_llm_time(find_llm_time(history, self._journal.clock.now())):
@@ -165,4 +174,8 @@ class Room:
         """
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
-        await Poll(self._journal, twins, self._participants, self._chat).decide()
+        if self._history.get_config(self._history.current).has_debate:
+            ending = await DebateRound(self._journal, twins, self._participants, self._chat, self._mediator).decide()
+        else:
+            ending = await Poll(self._journal, twins, self._participants, self._chat).decide()
+        await commit_result(self._journal, ending, self._participants, self._learner)

@@ -12,17 +12,18 @@ from datetime import datetime
 from functools import partial
 
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
-from negotiation.commands import AnswerQuestion, Command, RoomInput, TakeSeat, read_command
+from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
+from negotiation.inputs import RoomInput
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lessons import find_lesson
+from negotiation.reader import Reader
 from negotiation.reopening import FindConflicts, Role, require_may_reopen
 from negotiation.seats import SEATING_EVENTS, build_seat_events
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.errors import ClosingConflict, InvalidEventError, RequestError
 from parley.events.base import ByteRange
-from parley.events.room import ActionRecorded, RoomOpened
+from parley.events.room import ActionRecorded, RoomOpened, Submitted
 from parley.events.twin import WordsPosted
 from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import NewEvent, StoredEvent
@@ -31,7 +32,7 @@ from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Agreed, Submission
+from parley.rooms.submissions import Agreed, PlanSubmitted, Submission
 
 log = logging.getLogger(__name__)
 
@@ -86,15 +87,23 @@ class Rooms:
         self._find_pasted = find_pasted
 
     async def open(
-        self, config: RoomConfig, *, guests: Mapping[str, str] | None = None, commit: Commit | None = None
+        self,
+        config: RoomConfig,
+        *,
+        guests: Mapping[str, str] | None = None,
+        plan: PlanSubmitted | None = None,
+        commit: Commit | None = None,
     ) -> RoomConfig:
         """Store and start a room, and return its configuration. Of several with one ID, the first holds.
 
         Args:
             guests: For each participant who is no member, the ID of the link that gives them access.
+            plan: The planner's first text, which a room that `is_plan` needs.
             commit: Stores the room together with the caller's own writes.
         """
         events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
+        if plan:
+            events.append(events[0].replace(key="submission:plan", event=Submitted(submission=plan)))
         stored = await (commit or self._append)(events)
         await self._start(config.proposal.room)
         return stored[0].narrow(RoomOpened).event.config
@@ -176,7 +185,7 @@ class Rooms:
         """Read a command against the room as it is now, and store it. Raises ClosingConflict if that closes first."""
         history = RoomHistory(await self._read(room))
         if isinstance(command, AnswerQuestion) and history.find_question(command.question) is None:
-            history = RoomHistory(await self._read(room, with_past=True))  # It may be the card of a superseded count.
+            history = RoomHistory(await self._read(room, with_past=True))  # A superseded count may have asked it.
 
         given = read_command(history, command)
         if given is None:
@@ -251,7 +260,8 @@ class Rooms:
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""
-        if self._learner and (lesson := find_lesson(history, given.submission, given.paper, given.why)):
+        vote = given if isinstance(given, VoteInput) else VoteInput(given.submission)
+        if self._learner and (lesson := find_lesson(history, vote.submission, vote.paper, vote.why)):
             return await self._learner.build_events(lesson)
         return []
 

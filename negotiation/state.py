@@ -24,8 +24,14 @@ from parley.events.room import (
     CandidatesParsed,
     ContextRead,
     DaysProposed,
+    MessageWritten,
+    NoteExtended,
+    PassEnded,
+    PassStarted,
+    PersonAsked,
     PoolBuilt,
     PositionWritten,
+    ProposalMade,
     ResultReached,
     RoomEvent,
     RoomOpened,
@@ -34,7 +40,7 @@ from parley.events.room import (
     RoundStarted,
     Submitted,
     TwinAbsent,
-    TwinReplied,
+    VerdictGiven,
 )
 from parley.issues import Issue
 from parley.journal import StoredEvent
@@ -43,6 +49,7 @@ from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.context_checks import apply_context
 from parley.rooms.outcomes import Attendance, Awaited, Question
+from parley.rooms.proposals import Verdict
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import (
@@ -56,7 +63,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-RoomPhase = Literal["understanding", "ballots", "recount", "done"]
+RoomPhase = Literal["understanding", "debate", "ballots", "recount", "done"]
 
 
 @dataclass
@@ -70,6 +77,7 @@ class CountState:
         context: The project context, if this round read it.
         days: What twins have proposed for open time issues, by issue name.
         parsed: The issues in which the parser completed added candidates.
+        verdicts: In a debate, the latest that each twin has given.
         bases: What each twin was last asked, as a hash.
         asked: Whose twins were asked for a ballot in this very round.
         questions: What the round asked people, by question ID.
@@ -82,6 +90,7 @@ class CountState:
     days: dict[str, dict[str, tuple[Candidate, ...]]] = field(default_factory=dict)
     parsed: tuple[Issue, ...] = ()
     ballots: dict[str, Ballot] = field(default_factory=dict)
+    verdicts: dict[str, Verdict] = field(default_factory=dict)
     absences: dict[str, Absence] = field(default_factory=dict)
     bases: dict[str, str] = field(default_factory=dict)
     asked: set[str] = field(default_factory=set)
@@ -128,6 +137,7 @@ class RoomHistory:
     """
 
     def __init__(self, events: Iterable[StoredEvent] = ()) -> None:
+        self.events: list[StoredEvent] = []
         self.opening: RoomConfig | None = None
         self.rounds = [CountState()]
         self.submissions: list[StoredEvent[Submitted]] = []
@@ -222,12 +232,14 @@ class RoomHistory:
 
     @property
     def phase(self) -> RoomPhase:
-        """The step that the room is at: "understanding" for a draft, a first count, a later one, or "done"."""
+        """The step that the room is at: "understanding" for a draft, a debate, a first or later count, or "done"."""
         if self.status == "draft":
             return "understanding"
         if self.is_settled:
             return "done"
 
+        if self.get_config().has_debate:
+            return "debate"
         return "recount" if self.completed_rounds else "ballots"
 
     @property
@@ -432,6 +444,7 @@ class RoomHistory:
 
 def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     """Advance a room's state by the next event of its stream."""
+    history.events.append(stored)
     history.last = stored
     history.consents.record(stored)
     history.conversation.record(stored)
@@ -463,6 +476,10 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
             record.bases[absence.person] = basis
             record.ballots.pop(absence.person, None)
             record.asked.add(absence.person)
+        case VerdictGiven(verdict=verdict):
+            record.verdicts[verdict.person] = verdict
+        case PassStarted() | NoteExtended() | ProposalMade() | PersonAsked() | PassEnded():
+            pass  # `negotiation.debate.state` reads them
         case PoolBuilt(pool=pool):
             record.pool = pool
         case BallotCounted(ballot=ballot) if ballot.ratings:
@@ -474,7 +491,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case ResultReached(result=result):
             record.result_event = stored.narrow(ResultReached)
             record.questions |= {question.id: question for question in result.questions}
-        case PositionWritten() | TwinReplied():
+        case PositionWritten() | MessageWritten():
             pass  # the conversation has them
         case ActionRecorded() | RoomSummarised():
             pass
@@ -524,6 +541,7 @@ def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) ->
     seated = set(history.get_config(record).proposal.participants)
     record.ballots = {person: ballot for person, ballot in last.ballots.items() if person in seated}
     record.absences = {person: absence for person, absence in last.absences.items() if person in seated}
+    record.verdicts = dict(last.verdicts)
     record.days = dict(last.days)
     record.bases = dict(last.bases)
     record.counted = dict(last.counted)

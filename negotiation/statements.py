@@ -1,13 +1,12 @@
 """What twins say in a poll without an LLM: their people's plain statements, and further options in a deadlock."""
 
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection
 from functools import partial
 
 from negotiation.deadline import may_add_options
 from negotiation.panel import Panel
 from negotiation.state import RoomHistory
-from negotiation.turns import MAX_SPEAKERS, Chat, list_heard, list_speakers
-from parley.rooms.debate import Message
+from negotiation.turns import Chat, list_heard, list_speakers
 
 
 class Statements:
@@ -31,16 +30,18 @@ class Statements:
 
     async def post(self, chat: Chat) -> None:
         """Give a turn to each twin that may have something new to say, and then break any deadlock."""
-        due = list(filter(self._is_due, self._asked.participants))
+        due = list(filter(self._is_due, self._twins.list_present(self._asked.participants)))
         was_interrupted = any(version > self._round.first_event for version in self._conversation.opened_at.values())
         if not (due or was_interrupted):
             return
 
-        if len(due) > MAX_SPEAKERS:
-            await self._twins.write_positions(due)
-            due = []
-        turns = {person: partial(self._take_turn, person) for person in due}
-        await chat(list_heard(self._history), turns, self._break_deadlock)
+        team = chat(self._twins.list_present(self._asked.participants))
+        turns = {person: partial(self._twins.write_position, person) for person in due}
+        await team.speak(list_heard(self._history), turns)
+
+        if may_add_options(self._history) and not self._asked.rules.options_closed and await self._is_deadlocked():
+            speakers = list_speakers(self._history, self._members)
+            await team.speak((), {person: partial(self._twins.propose_likes, person) for person in speakers})
 
     def _is_due(self, person: str) -> bool:
         """Return whether a twin has not spoken yet, or its words were hidden or its profile has changed since."""
@@ -53,14 +54,3 @@ class Statements:
 
         spoke_in = self._history.find_record(self._conversation.opened_at[person])
         return any(spoke_in.input_version < version <= self._round.input_version for version in changes)
-
-    async def _take_turn(self, person: str, heard: Sequence[Message]) -> Message | None:
-        """Have a twin write its statements, and return them if they are posted and new."""
-        await self._twins.write_positions([person])
-        position = self._conversation.openings[person].position
-        return position if position in self._conversation.list_messages() and position not in heard else None
-
-    async def _break_deadlock(self, heard: Sequence[Message]) -> None:
-        """Let the twins propose what their people like, if options may be added and none of the listed ones will do."""
-        if may_add_options(self._history) and not self._asked.rules.options_closed and await self._is_deadlocked():
-            await self._twins.propose_likes(list_speakers(self._history, self._members))

@@ -1,17 +1,20 @@
 """Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
 
 from datetime import datetime
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from negotiation.deadline import find_deadline
+from negotiation.debate import count
+from negotiation.debate.state import Debate
 from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.personal import describe_work
 from negotiation.outcomes.responses import find_leader, find_response
 from negotiation.outcomes.turnout import get_turnout
-from negotiation.record import state_result
+from negotiation.records import state_result
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
-from parley.rooms.outcomes import Attendance
+from parley.rooms.outcomes import Attendance, Turnout
 from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.summary import Summary
@@ -32,13 +35,14 @@ def summarise_room(history: RoomHistory) -> Summary:
     closings = tuple(describe_closing(history, record) for record in history.closings)
     decision = state_result(history, decided) if decided else ""
 
+    judgements = history.last_count.verdicts if config.has_debate else history.last_count.ballots
     return Summary(
         version=history.version,
         status=history.status,
         phase=history.phase,
         closed_by=history.closed_by,
         closes_at=find_deadline(history),
-        turnout=get_turnout(history),
+        turnout=count_answers(history),
         waiting_for=history.waiting_for,
         participants=config.proposal.participants,
         removed=config.removed,
@@ -53,10 +57,19 @@ def summarise_room(history: RoomHistory) -> Summary:
         period=span_decisions(closings),
         voters=_list_voters(history),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
-        unconfirmed=[person for person, ballot in history.last_count.ballots.items() if ballot.has_unread],
+        unconfirmed=[person for person, judged in judgements.items() if judged.has_unread],
         work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
     )
+
+
+def count_answers(history: RoomHistory) -> Turnout | None:
+    """Return a room's turnout, with the answers that it has yet to count. None if it does not wait for people."""
+    counted = get_turnout(history)
+    if counted is None or not history.get_config().has_debate or history.status != "open":
+        return counted
+    answered = len(count.list_answered(Debate(history)))
+    return Turnout(answered=answered, expected=counted.expected and max(counted.expected, answered))
 
 
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
@@ -95,4 +108,8 @@ def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:
     """Return the participants who have an answer that holds for what leads."""
     participants = history.get_config().proposal.participants
-    return tuple(sorted(person for person in participants if find_response(history, person) != "none"))
+    if history.get_config().has_debate:
+        find = partial(count.find_response, Debate(history))
+    else:
+        find = partial(find_response, history)
+    return tuple(sorted(person for person in participants if find(person) != "none"))

@@ -37,7 +37,7 @@ from parley.issues.choice import SubsetIssue
 from parley.options import REFUSED_BELOW, Option
 from parley.rooms.ballots import Ballot, CountedBallot, Rating
 from parley.rooms.context_checks import apply_context, check_choices, list_joint_violations, list_violations
-from parley.rooms.outcomes import Attendance, Member, Outcome
+from parley.rooms.outcomes import Attendance, Member
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Result, Tally, VetoedPart, VetoRecord
 
@@ -91,14 +91,6 @@ def count_room(history: RoomHistory, now: datetime, members: Collection[str], kn
         result=result,
         is_deadlocked=_is_deadlocked(contest.inputs),
     )
-
-
-def build_blank_result(history: RoomHistory, outcome: Outcome) -> Result:
-    """Build the result of a round that ends without a count, because it was cancelled or has failed."""
-    record = history.current
-    config = history.get_config(record)
-    inputs = TallyInput(config, Opinions(config.proposal, {}), Pool(options=()), (), list(record.absences.values()))
-    return Result(outcome=outcome, winner=None, tally=_build_tally(inputs, Ending(outcome)))
 
 
 @dataclass(frozen=True)

@@ -2,28 +2,46 @@
 
 import asyncio
 from collections.abc import Callable, Collection, Coroutine, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Protocol
 
 from negotiation.state import RoomHistory
 from parley.identity import derive_id
 from parley.rooms.debate import Message
 
 MAX_SPEAKERS = 12
-"""With more, twins take no turns in a team."""
+"""With more, twins post only their positions."""
 MAX_HEARD = 24
 """Of so many people, drawn at random, an LLM reads the positions and notes."""
 _MAX_COMMENTS = 50  # the latest
 
-type Turn = Callable[[Sequence[Message]], Coroutine[Any, Any, Message | None]]
-"""Takes the messages so far, and returns the one to post, if any."""
-type Chat = Callable[[Sequence[Message], Mapping[str, Turn], Turn], Coroutine[Any, Any, None]]
-"""Posts the opening messages, gives the twins their turns in parallel, and then the mediator its own."""
+type Turn = Callable[[Sequence[Message]], Coroutine[Any, Any, Sequence[Message]]]
+"""Takes the messages so far, and returns those to post."""
 
 
-async def take_turns(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """Give the twins their turns at once, and then the mediator: a `Chat` without AutoGen, for simulations."""
-    replies = await run_together(turn(opening) for turn in twins.values())
-    await mediator([*opening, *filter(None, replies)])
+class Team(Protocol):
+    """Delivers a room's public messages to its twins, and gives them their turns."""
+
+    async def speak(self, posts: Sequence[Message], turns: Mapping[str, Turn]) -> None:
+        """Post the mediator's messages, and then take the turns, which are by person ID, in parallel."""
+
+
+type Chat = Callable[[Sequence[str]], Team]
+"""Forms a team for the twins of the people with these IDs."""
+
+
+class PlainTeam:
+    """A `Team` without AutoGen, for simulations."""
+
+    def __init__(self, people: Sequence[str]) -> None:
+        self._people = people
+        self._heard: list[Message] = []
+
+    async def speak(self, posts: Sequence[Message], turns: Mapping[str, Turn]) -> None:
+        """Post the mediator's messages, and then take the turns, which are by person ID, in parallel."""
+        self._heard += posts
+        heard = list(self._heard)
+        for said in await run_together(turns[person](heard) for person in self._people if person in turns):
+            self._heard += said
 
 
 async def run_together[T](calls: Iterable[Coroutine[Any, Any, T]]) -> list[T]:

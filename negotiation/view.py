@@ -9,15 +9,19 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from negotiation.corrections import read_correction
 from negotiation.deadline import find_deadline
+from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.state import Debate
+from negotiation.debate.view import DebateView
 from negotiation.outcomes.personal import describe_for_person
 from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
-from negotiation.outcomes.turnout import get_turnout
 from negotiation.own_view import OwnView
 from negotiation.parsing.interface import QuestionParser
-from negotiation.record import build_record
+from negotiation.reader import Reader
+from negotiation.records import build_record
 from negotiation.state import RoomHistory
+from negotiation.summary import count_answers
 from negotiation.understanding import Understanding, describe_understanding
-from negotiation.visibility import Reader, Visibility
+from negotiation.visibility import Visibility
 from parley.cost import PricedCost
 from parley.events.room import (
     ActionRecorded,
@@ -50,8 +54,18 @@ from parley.rooms.public import (
     SubmissionFrame,
     VoteGrid,
 )
+from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import format_option
-from parley.rooms.submissions import CountRetried, NoteCorrected, ProfileChanged, RoomAnswer, Vote
+from parley.rooms.submissions import (
+    Confided,
+    CountRetried,
+    NoteCorrected,
+    Objected,
+    PauseEnded,
+    ProfileChanged,
+    RoomAnswer,
+    Vote,
+)
 
 
 class _Shown(BaseModel):
@@ -90,6 +104,7 @@ class RoomProgress(_Shown):
     is_reading: bool = Field(
         default=False, description="A twin was still reading at the last count. No room waits for a long history."
     )
+    next_pass_at: datetime | None = Field(default=None, description="When the twins will debate what is new.")
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
@@ -139,6 +154,7 @@ class RoomState(_Shown):
     phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord
+    debate: PublicDebate | None = Field(description="The proposal and how it stands. Null in a poll.")
     result: PublicResult | None
     conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
     grid: VoteGrid | None = Field(description="The votes cast by hand, unless they are secret.")
@@ -207,7 +223,7 @@ class RoomView:
     @property
     def turnout(self) -> Turnout | None:
         """How many have answered. None if the room waits for nobody."""
-        return get_turnout(self._history)
+        return count_answers(self._history)
 
     @property
     def own(self) -> OwnView:
@@ -249,6 +265,9 @@ class RoomView:
 
     def describe_for_reader(self, record: DecisionRecord, timezone: str | None = None) -> list[str]:
         """Return sentences on what the decision, or what leads, means for the reader beyond its record's headline."""
+        if self.config.has_debate:
+            return self._view_debate(timezone).describe_for_reader()
+
         result = self._shown.round.result
         person = self.reader.person
         if result is None or person is None or person not in self.config.proposal.participants:
@@ -259,6 +278,9 @@ class RoomView:
             return []
         asked = self._history.get_config(self._shown.round).proposal
         return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
+
+    def _view_debate(self, timezone: str | None) -> DebateView:
+        return DebateView(Debate(self._history), self.reader, timezone)
 
     def build_state(self, timezone: str | None = None) -> RoomState:
         """Return the room in its API form, with its last result, as far as the reader may see it.
@@ -276,6 +298,8 @@ class RoomView:
         person = self.reader.person or ""
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
 
+        debate = self._view_debate(timezone).build_state() if latest.has_debate else None
+        own = debate.you if debate else None
         return RoomState(
             room_id=proposal.room,
             project=proposal.project,
@@ -285,9 +309,10 @@ class RoomView:
             phase=history.phase,
             winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
             record=record,
+            debate=debate,
             result=result,
             conversation=shown.list_messages(),
-            grid=shown.votes.build_grid() if shown.shows_votes else None,
+            grid=shown.votes.build_grid() if shown.shows_votes and not debate else None,
             issues=shown.list_issues(),
             options=shown.options,
             totals=shown.list_totals(),
@@ -301,9 +326,10 @@ class RoomView:
                 voted=sorted({vote.person for vote in votes}.intersection(latest.proposal.participants)),
             ),
             progress=RoomProgress(
-                turnout=get_turnout(history),
+                turnout=count_answers(history),
                 waiting_for=history.waiting_for,
                 is_reading=bool(history.last_count.result and history.last_count.result.is_reading),
+                next_pass_at=find_next_pass(Debate(history)) if debate else None,
                 closes_at=find_deadline(history),
                 closed_by=history.closed_by,
                 rounds=list(self._summarise_rounds()),
@@ -311,8 +337,8 @@ class RoomView:
             follow_up=FollowUp(actions=_list_actions(self._events)),
             you=YourPart(
                 ballot=shown.find_own_ballot(),
-                response=find_response(history, person),
-                is_asked_again=is_asked_again(history, person),
+                response=own.response if own else find_response(history, person),
+                is_asked_again=own.is_asked_again if own else is_asked_again(history, person),
                 for_you=self.describe_for_reader(record, timezone),
                 debate=shown.find_own_part(),
                 is_guest=self.reader.is_guest,
@@ -375,6 +401,8 @@ class RoomView:
         """
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
+                return False
+            case Submitted(submission=Objected() | Confided() | PauseEnded()):
                 return False
             case RoomOpened() | Submitted() | RoundStarted() | ActionRecorded():
                 return True

@@ -7,7 +7,6 @@ What the conversation hides is left out of every round, together with the option
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from functools import cached_property
 from statistics import fmean
 
@@ -16,13 +15,14 @@ from negotiation.options.opinions import Target
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
+from negotiation.reader import Reader
 from negotiation.state import CountState, RoomHistory
 from parley.context import ProjectContext
 from parley.issues import Issue
 from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import hide_citations
-from parley.rooms.debate import Message
+from parley.rooms.debate import MEDIATOR, Message
 from parley.rooms.outcomes import Attendance
 from parley.rooms.public import (
     DatedTask,
@@ -48,20 +48,6 @@ from parley.rooms.submissions import MAX_SCORE, Agreed, CandidateAnswer, Submiss
 
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
 """From this many sealed ballots, mean scores are published in these steps. With fewer, they are not published."""
-
-
-@dataclass(frozen=True)
-class Reader:
-    """Who reads a room.
-
-    Attributes:
-        insider: They take part in it, or opened it.
-        is_guest: They are not in its project, so they get nothing of the project's notes and other decisions.
-    """
-
-    person: str | None = None
-    insider: bool = False
-    is_guest: bool = False
 
 
 class Visibility:
@@ -136,6 +122,10 @@ class Visibility:
 
     def _publish(self, message: Message) -> PublicMessage:
         """Convert a message into its public form for this reader, with its author's name."""
+        if message.person == MEDIATOR:
+            voice = "planner" if self._config.is_plan else "mediator"
+            return publish_message(message, "", None).replace(voice=voice, label=f"The {voice}")
+
         name = self._config.format_names([message.person])
         return publish_message(message, name, self.reader.person)
 
@@ -297,7 +287,7 @@ class Visibility:
         absences = [absence for absence in result.tally.absences if self._may_name(absence.person)]
         tally = PublicTally.pick(result.tally.replace(absences=absences))
         winner = self.publish_option(result.winner)
-        asked = self.history.get_config(record).proposal
+        asked = result.frame(self.history.get_config(record).proposal)
         if result.winner and winner is None:
             return PublicResult(round=record.number, outcome="incomplete", winner=None, tally=tally)
 

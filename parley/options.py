@@ -186,8 +186,8 @@ class Option(Value):
 
     @property
     def label(self) -> str:
-        """The choices' labels, such as "Friday · pizza, salad"."""
-        return " · ".join([choice.label for choice in self.choices])
+        """The headline of its wording, or else the choices' labels, such as "Friday · pizza, salad"."""
+        return self.wording.partition("\n")[0] or " · ".join([choice.label for choice in self.choices])
 
     @property
     def is_choice(self) -> bool:

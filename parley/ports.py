@@ -1,7 +1,7 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field
@@ -17,6 +17,7 @@ from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.lessons import Lesson
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Interval
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `MemoryStore.forget` and `FactGraph.retract`."""
@@ -371,6 +372,9 @@ class Participant(Protocol):
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         """Object to a posted proposal in words, from those of these entries that the group may hear."""
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return when the person is certainly not free on these days of the room's zone, without saying why."""
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""

@@ -101,15 +101,10 @@ def confide_to_twin(person: str, id: str, *, project: str, room: str, about: str
     As with a comment, the group hears nothing that is learnt from it.
 
     Args:
-        id: Identifies the confidence, for `forget_confidence`.
+        id: Identifies the confidence, for `forget_copy`.
         about: The question or headline that they answered.
     """
     return copy_to_twin(person, id, WordsPosted(project=project, text=text, room=room, comment=id, about=about), at)
-
-
-def forget_confidence(person: str, id: str, at: datetime) -> NewEvent:
-    """Build the event by which a twin forgets what `confide_to_twin` told it, and all that it learned from that."""
-    return forget_copy(person, id, at)
 
 
 def hide_copy(person: str, message: str, at: datetime) -> NewEvent:

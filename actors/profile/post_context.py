@@ -6,7 +6,7 @@ from typing import NamedTuple
 from actors.dependencies import TwinDependencies
 from parley.errors import RequestError
 from parley.events.project import MessagePosted
-from parley.events.room import PositionWritten, ResultReached, RoomOpened, Submitted, TwinReplied
+from parley.events.room import MessageWritten, PositionWritten, ResultReached, RoomOpened, Submitted
 from parley.events.twin import WordsPosted
 from parley.identity import parse_owner, room_address
 from parley.journal import StoredEvent
@@ -114,7 +114,7 @@ def _read_room(events: Sequence[StoredEvent], comment: WordsPosted) -> tuple[lis
                 if is_later:
                     return asked, []
                 result = []
-            case Submitted(submission=Message() as message) | TwinReplied(message=Message() as message):
+            case Submitted(submission=Message() as message) | MessageWritten(message=Message() as message):
                 messages[message.id] = message
             case PositionWritten(opening=opening) if opening.position:
                 messages[opening.position.id] = opening.position

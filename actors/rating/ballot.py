@@ -1,8 +1,10 @@
 """Seal an evaluation as a ballot for a room. A ballot has no words, so it can rest on all that the twin knows."""
 
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import NamedTuple
+from zoneinfo import ZoneInfo
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.checks import build_bare_request, find_clashes
@@ -12,6 +14,7 @@ from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
+from parley.profile.agenda import Diary, FreeTime
 from parley.profile.entries import Profile
 from parley.profile.matching import MatchOption, assess_typed
 from parley.profile.money import PriceLimit
@@ -20,6 +23,7 @@ from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
 from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import may_have_topic
+from parley.schedule import Interval, span_days
 from parley.system.concurrency import run_scoring
 
 _MAX_WINDOW_DAYS = 400
@@ -138,6 +142,21 @@ def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]
         if isinstance(entry.value, Capacity) and entry.value.per == "day" and evaluation.proposal.tasks:
             limits[entry.id] = entry.value
     return limits
+
+
+def list_busy_times(profile: Profile, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    """Return the times that appointments and hard limits certainly take on these days of the room's zone."""
+    diary = Diary.from_profile(profile)
+    busy = []
+    for day in days:
+        whole = span_days(day, day, ZoneInfo(question.timezone))
+        agenda = FreeTime(diary, (whole.start, whole.end))
+        blocks = list(agenda.list_appointments())
+        for entry, value in agenda.entries:
+            blocks += agenda.list_blocks(entry, value)
+        for block in blocks:
+            busy += [Interval(start=start, end=end) for start, end in block.spans if block.certain and start < end]
+    return busy
 
 
 def propose_days(profile: Profile, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:

@@ -14,16 +14,17 @@ from random import Random
 from statistics import fmean
 from typing import NamedTuple
 
+from negotiation.mediator_llm import build_mediator
+
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
 from negotiation.journal import RoomJournal
-from negotiation.mediator_llm import build_mediator
 from negotiation.people.ballot_paper import YES, BallotPaper
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory, apply_event
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.clock import FixedClock
 from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
@@ -214,7 +215,7 @@ class _Poll:
     async def count(self) -> _Result:
         """Run the room to its next result."""
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
-        result = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
+        result = await Room(self._config, self._twins, journal, PlainTeam, self._mediator).run()
         if result.llm_failure or result.tally.absences or result.outcome == "failed":
             raise ValueError(f"a twin or its LLM failed: {result.llm_failure or result.outcome}")
 

@@ -289,7 +289,7 @@ class _Evidence(NamedTuple):
     people: set[str]
     are_people: bool
     has_full_name: bool
-    take_turns: bool
+    PlainTeam: bool
     is_speech: bool
     is_prose: bool
     is_addressed: bool
@@ -302,7 +302,7 @@ def _collect_evidence(names: Sequence[str], lines: Sequence[str]) -> _Evidence:
         people=people,
         are_people=2 * len(people) >= len(set(names)),
         has_full_name=any(" " in name and name.istitle() for name in names),
-        take_turns=_take_turns(names),
+        PlainTeam=_take_turns(names),
         is_speech=4 * sum(bool(FIRST_PERSON.search(line)) or "?" in line for line in lines) >= len(lines),
         is_prose=2 * sum(map(is_conversational, lines)) >= len(lines),
         is_addressed=any(map(_ADDRESSES_SOMEBODY.search, lines)),
@@ -334,7 +334,7 @@ def _is_dialogue(labels: Sequence[SpeakerLabel], openings: dict[int, str]) -> bo
 
     # The prompts of a journal take turns too.
     may_be_people = bool(evidence.people) or evidence.has_full_name or evidence.is_addressed
-    return may_be_people and evidence.take_turns and evidence.is_prose
+    return may_be_people and evidence.PlainTeam and evidence.is_prose
 
 
 def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> bool:
@@ -342,7 +342,7 @@ def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> 
 
     They must take turns and seem to be people, and their lines must read like speech.
     """
-    if not evidence.take_turns:
+    if not evidence.PlainTeam:
         return False
     if len(labels) >= _MANY_TURNS and evidence.is_prose and (evidence.are_people or evidence.is_addressed):
         return True
@@ -352,9 +352,9 @@ def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> 
 
 def _is_timed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> bool:
     """Return whether timed labels are speakers, and not a timetable, a diary or a list of chapters."""
-    if evidence.take_turns and evidence.is_prose:
+    if evidence.PlainTeam and evidence.is_prose:
         return True
-    if len(labels) >= _MANY_TURNS and not (evidence.are_people or evidence.take_turns):
+    if len(labels) >= _MANY_TURNS and not (evidence.are_people or evidence.PlainTeam):
         return False
     are_names = evidence.are_people or (evidence.has_full_name and labels[0].layout is Layout.BEFORE_TIME)
     return _is_recorded(labels) or (are_names and evidence.is_speech and ":" in labels[0].stamp)

@@ -153,12 +153,12 @@ def add_margin(start: datetime, end: datetime) -> Span:
 def describe_closing(history: RoomHistory, record: CountState) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
     stored = record.result_event
-    asked = history.get_config(record).proposal
     assert stored is not None
     result = stored.event.result
+    asked = result.frame(history.get_config(record).proposal)
 
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
-    counted = history.build_proposal(record).issues if chosen else ()
+    counted = history.build_proposal(record).issues if chosen and not result.resolution else ()
     decided = [issue for issue in (*asked.issues, *counted) if issue.name in chosen]
     issues = {issue.name: issue.with_candidates(chosen[issue.name]) for issue in decided}
 

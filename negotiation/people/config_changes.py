@@ -12,6 +12,7 @@ from parley.rooms.submissions import (
     IssuesReviewed,
     Joined,
     Left,
+    ModeChanged,
     Removed,
     Reopened,
     Submission,
@@ -29,6 +30,8 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
         elif isinstance(submission, _ConfigChange):
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
+        elif isinstance(submission, ModeChanged):
+            config = config.replace(mode=submission.mode)
         elif isinstance(submission, GuestsAdmitted):
             config = config.replace(proposal=config.proposal.replace(admits_guests=True))
     return _apply_joins(config, joins)

@@ -515,8 +515,8 @@ class DecisionRecord(Model):
     """What a room decided and why. It holds nothing that only its reader may know.
 
     Attributes:     byline: The date and the participants.     headline: The result and how firm it is, or what
-    leads.     count: One line on the ballots, if any.     written_by: Who wrote the sections. In a poll, code
-    does.
+    leads.     count: One line on the ballots, if any.     sections: Those of a poll, in plain text.     text:
+    That of a debate, in Markdown.
     """
 
     title: str
@@ -526,7 +526,8 @@ class DecisionRecord(Model):
     headline: str
     count: str
     sections: list[RecordSection]
-    written_by: Literal["mediator", "code"]
+    text: str
+    written_by: Literal["mediator", "planner", "code"]
 
 
 class Diet(Model):
@@ -565,6 +566,13 @@ class DisclosureOut(Model):
     """What the mediator may be told in confidence."""
     kept: list[parley.rooms.debate.Source]
     """What nobody hears there, worded as it would be for an audience."""
+
+
+class Dish(Model):
+    """A dish of the menu, with the allergens and meats that it `contains`, in English."""
+
+    label: str
+    contains: list[str] = Field(default_factory=list)
 
 
 class EmailSettingsOut(Model):
@@ -688,6 +696,23 @@ class Excerpt(Model):
     before: str
     quote: str
     after: str
+
+
+class Facts(Model):
+    """All that code knows of a proposal. Whatever is missing here is for the twins' LLM to judge."""
+
+    meetings: list[Meeting] = Field(default_factory=list)
+    costs: list[FactsCost] = Field(default_factory=list)
+    dishes: list[Dish] = Field(default_factory=list)
+    tasks: list[Task] = Field(default_factory=list)
+
+
+class FactsCost(Model):
+    """What people pay themselves. `people` is empty for everybody."""
+
+    label: str
+    price: parley.attributes.Price
+    people: list[str] = Field(default_factory=list)
 
 
 class Faithfulness(Model):
@@ -896,6 +921,15 @@ class ImportProgress(Model):
     """Their price in US dollars. Null if it is unknown."""
     extra_days: int
     """How often it has to wait for the allowance to renew, at 00:00 UTC."""
+
+
+class ImpossibleLine(Model):
+    """A line of a plan, counted from 1, that breaks or may break somebody's limit of this `kind`."""
+
+    number: int
+    text: str
+    kind: Literal["time", "money", "hours", "food", "access", "other"]
+    is_certain: bool
 
 
 class Inbox(Model):
@@ -1178,6 +1212,20 @@ class MarkdownToken(Model):
     attributes: dict[str, str]
 
 
+class Meeting(Model):
+    """Hours that people must attend, from `start` until `end`.
+
+    Attributes:     repeats: An RFC 5545 rule, such as `FREQ=WEEKLY;BYDAY=TU`, if this is the first of a series.
+    people: Who must attend. Empty for everybody.
+    """
+
+    label: str
+    start: datetime
+    end: datetime
+    repeats: str = ""
+    people: list[str] = Field(default_factory=list)
+
+
 class MemberBrief(Model):
     """What one member discloses. Empty lists do not mean that they have no limits."""
 
@@ -1328,6 +1376,25 @@ class OptionTotal(Model):
     ruled_out: bool
     mean_score: float | None
     step: float
+
+
+class OwnAnswer(Model):
+    """The reader's part in the decision. Nobody else sees it."""
+
+    response: Literal["none", "agreed", "objected", "delegated"]
+    """Your answer to the proposal as it stands."""
+    is_asked_again: bool
+    """You have answered an earlier version, but not this one."""
+    twin: Literal["for", "neutral", "against", "impossible", "unknown"]
+    """What your twin makes of the proposal."""
+    evidence: list[str]
+    """The IDs of your entries that speak against it."""
+    reasons: list[str]
+    """Those entries in words."""
+    objection: str
+    """What your twin would object, for you to edit and send."""
+    questions: list[parley.rooms.outcomes.Question]
+    """What you are asked in private."""
 
 
 class OwnBallot(Model):
@@ -1648,7 +1715,7 @@ class ProjectMessage(Model):
 
     id: str
     author: str
-    voice: Literal["person", "twin", "planner"]
+    voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
     text: str
@@ -1805,6 +1872,24 @@ class PublicConfig(Model):
     unused: list[str]
 
 
+class PublicDebate(Model):
+    """Where a debate stands."""
+
+    proposal: ShownProposal | None
+    notice: str
+    """Why there is no proposal, or why it is not firm. Otherwise empty."""
+    has_failed: bool
+    """No proposal came about. The organiser can try again, or hold a poll."""
+    is_under_review: bool
+    """It is a plan that has yet to be put to the people."""
+    impossible: list[ImpossibleLine]
+    """For the planner of a plan."""
+    agreed: list[str]
+    """Who has agreed to the proposal in person."""
+    you: OwnAnswer | None
+    """Null unless you take part."""
+
+
 class PublicIneligible(Model):
     """A candidate of `issue` that cannot win, or a whole option if that is empty."""
 
@@ -1834,7 +1919,7 @@ class PublicMessage(Model):
 
     id: str
     author: str
-    voice: Literal["person", "twin", "planner"]
+    voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
     text: str
@@ -2124,6 +2209,8 @@ class RoomProgress(Model):
     """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
     is_reading: bool = False
     """A twin was still reading at the last count. No room waits for a long history."""
+    next_pass_at: datetime | None = None
+    """When the twins will debate what is new."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
@@ -2153,6 +2240,8 @@ class RoomState(Model):
     winner: str | None
     """The winning option's label, or null if there is none."""
     record: DecisionRecord
+    debate: PublicDebate | None
+    """The proposal and how it stands. Null in a poll."""
     result: PublicResult | None
     conversation: list[PublicMessage]
     """Positions, replies and comments, oldest first."""
@@ -2297,6 +2386,36 @@ class ShownLink(Model):
     """Markdown to show with it: that it works only on this computer, and what to do."""
 
 
+class ShownProposal(Model):
+    """The text that people agree or object to."""
+
+    id: str
+    """What an agreement names. It changes with the headline, the decision or its facts."""
+    version: int
+    """From 1. It rises with each change of the `id`."""
+    author: Literal["mediator", "planner"]
+    headline: str
+    decision: str
+    """Markdown."""
+    explanation: str
+    """Reasons, alternatives, dissent, open points and next steps, in Markdown."""
+    facts: Facts
+    fact_lines: list[str]
+    """The facts in words, with times in your zone."""
+    picks: list[str]
+    """The labels of the listed options that it takes."""
+    replaces: list[str]
+    """The IDs of the standing decisions that it ends."""
+    added: list[str]
+    """Its new lines since you last answered, or else since the last version."""
+    removed: list[str]
+    """The lines that have gone since then."""
+    is_vetoed: bool
+    """It is not possible for somebody."""
+    is_provisional: bool
+    """It may not be possible for somebody."""
+
+
 class SignInChoices(Model):
     """The people whom a sign-in link can sign in: names by UID."""
 
@@ -2397,6 +2516,15 @@ class SummaryOut(Model):
     summary: TwinSummary
     conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
+
+
+class Task(Model):
+    """Work that its `owner` does once, within its `days`."""
+
+    label: str
+    owner: str
+    hours: float | None = None
+    days: parley.schedule.Period | None = None
 
 
 class TaskShare(Model):
@@ -2725,7 +2853,7 @@ class YourPart(Model):
 
     ballot: PublicBallot | None
     """Yours, once it is counted."""
-    response: Literal["none", "agreed", "voted", "accepted", "delegated"]
+    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
     """Your answer, if it holds for what leads. Your twin gives none."""
     is_asked_again: bool
     """You have answered before, but not on what leads now."""

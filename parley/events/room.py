@@ -3,17 +3,22 @@
 from typing import Literal
 
 from parley.context import ProjectContext
+from parley.errors import LlmFailure
 from parley.events.base import Event
 from parley.issues import Issue
 from parley.options import Candidate
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
-from parley.rooms.debate import Message, Opening
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.proposals import PrivateQuestion, Proposal, Verdict
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary
 
 ActionStatus = Literal["accepted", "done"]
+PassOutcome = Literal["done", "awaits_answers", "awaits_text", LlmFailure]
+"""A pass that is `done` has a proposal, unless none passed the check. Otherwise the mediator has asked people instead,
+a twin is still reading, or the LLM failed."""
 
 
 class RoomOpened(Event):
@@ -30,6 +35,13 @@ class ContextRead(Event):
     context: ProjectContext
 
 
+class PassStarted(Event):
+    """A pass of a debate begins. It counts against the people by whom it is `caused_by`."""
+
+    kind: Literal["pass_started"] = "pass_started"
+    caused_by: tuple[str, ...] = ()
+
+
 class PositionWritten(Event):
     """A twin's position and note. Other people see only a position that is posted."""
 
@@ -37,11 +49,10 @@ class PositionWritten(Event):
     opening: Opening
 
 
-class TwinReplied(Event):
-    """A twin has posted a message other than its position."""
+class MessageWritten(Event):
+    """The mediator has posted a message, or a twin one other than its position."""
 
     kind: Literal["reply"] = "reply"
-    person: str
     message: Message
 
 
@@ -74,6 +85,47 @@ class TwinAbsent(Event):
     kind: Literal["absence"] = "absence"
     absence: Absence
     basis: str = ""
+
+
+class NoteExtended(Event):
+    """A twin has added entries to its note, in answer to a private question or to a proposal. Never published."""
+
+    kind: Literal["note_extended"] = "note_extended"
+    person: str
+    entries: tuple[Source, ...]
+
+
+class ProposalMade(Event):
+    """A checked proposal, or none, takes the place of the last one. The twins' verdicts on it follow.
+
+    Attributes:
+        is_blocked: It is not possible for somebody, and so it is not posted.
+    """
+
+    kind: Literal["proposal"] = "proposal"
+    proposal: Proposal | None
+    is_blocked: bool = False
+
+
+class VerdictGiven(Event):
+    """A twin's sealed verdict on the latest proposal."""
+
+    kind: Literal["verdict"] = "verdict"
+    verdict: Verdict
+
+
+class PersonAsked(Event):
+    """The mediator's checked question to one person. Only they see it. None once it is erased."""
+
+    kind: Literal["person_asked"] = "person_asked"
+    question: PrivateQuestion | None
+
+
+class PassEnded(Event):
+    """A pass of a debate is over."""
+
+    kind: Literal["pass_ended"] = "pass_ended"
+    outcome: PassOutcome
 
 
 class PoolBuilt(Event):
@@ -155,12 +207,18 @@ class RoundStarted(Event):
 RoomEvent = (
     RoomOpened
     | ContextRead
+    | PassStarted
     | PositionWritten
-    | TwinReplied
+    | MessageWritten
     | DaysProposed
     | CandidatesParsed
     | BallotCast
     | TwinAbsent
+    | NoteExtended
+    | ProposalMade
+    | VerdictGiven
+    | PersonAsked
+    | PassEnded
     | PoolBuilt
     | BallotCounted
     | RoundFailed

@@ -20,6 +20,7 @@ ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""
 
 _NOT_HASHED = (
+    "is_plan",
     "mode",
     "title",
     "wait_for_people",
@@ -67,6 +68,7 @@ class RoomTerms(Value):
         "for a choice only among times, or listed options with `admits_guests`. A secret room, or one without an LLM, "
         "is always a poll",
     )
+    rounds: int = Field(default=2, ge=1, le=5, description="The most proposals in one pass of a debate")
     optional: tuple[PersonId, ...] = Field(
         default=(),
         description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
@@ -103,6 +105,7 @@ class RoomConfig(RoomTerms):
 
     Attributes:
         mode: What kind of room it is, whether or not its opener asked for that.
+        is_plan: It is a debate in which a planner writes the proposal.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -120,6 +123,7 @@ class RoomConfig(RoomTerms):
     """
 
     mode: Mode = "poll"
+    is_plan: bool = False
     proposal: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)
@@ -172,6 +176,11 @@ class RoomConfig(RoomTerms):
     def has_statements(self) -> bool:
         """Whether twins post plain statements in it, as they do in a poll without an LLM, unless that is secret."""
         return self.model is None and not self.is_secret
+
+    @property
+    def is_under_review(self) -> bool:
+        """Whether it is a plan that has not been put to the people. Until then, it notifies and binds nobody."""
+        return self.is_plan and not self.wait_for_people
 
     @property
     def veto_holders(self) -> tuple[str, ...]:

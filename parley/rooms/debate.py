@@ -55,7 +55,7 @@ class Message(Value):
 
     Attributes:
         id: A UUID. A twin's message keeps it as long as its words stay the same.
-        by_twin: The person's twin chose the words.
+        by_twin: The person's twin chose the words, or the mediator did.
         replies_to: The ID of the message that it answers.
         sources: The IDs of all entries and posts that its writer read. Never published.
         used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.

@@ -103,9 +103,11 @@ class Facts(Value):
             time = describe_candidates([meeting.to_candidate(zone)], zone)
             lines.append(time + _name_people(meeting.people, get_name))
         for cost in self.costs:
-            lines.append(f"{cost.label}: {cost.price.description}{_name_people(cost.people, get_name)}")
+            amount = cost.price.description + _name_people(cost.people, get_name)
+            lines.append(f"{cost.label}: {amount}")
         for dish in self.dishes:
-            lines.append(f"{dish.label} (with {', '.join(dish.contains)})" if dish.contains else dish.label)
+            contents = f" (with {', '.join(dish.contains)})" if dish.contains else ""
+            lines.append(dish.label + contents)
         for task in self.tasks:
             details = [get_name(task.owner), task.hours and f"{task.hours:g} h", task.days and task.days.describe()]
             lines.append(f"{task.label}: {', '.join(str(detail) for detail in details if detail)}")

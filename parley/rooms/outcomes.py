@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Literal
 
+from pydantic import Field
+
 from parley.identity import PersonId
 from parley.records import Evidence, Value
 
@@ -21,7 +23,7 @@ Outcome = Literal[
 Awaited = Literal["llm", "text"]
 """`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
 
-PersonResponse = Literal["none", "agreed", "voted", "accepted", "delegated"]
+PersonResponse = Literal["none", "agreed", "objected", "agreed", "voted", "accepted", "delegated"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
 it to their twin."""
 
@@ -64,10 +66,10 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "ballot", "opinion", "unknown", "conflict", "seat", "attendance",
+    "ballot", "opinion", "unknown", "private", "conflict", "seat", "attendance",
     "speaker", "replacement", "release", "limits", "unread", "aside", "changes",
 ]  # fmt: skip
-"""A room's count asks the first three. `serving/api/questions.py` adds the others."""
+"""A room's count asks the first four. `serving/api/questions.py` adds the others."""
 
 
 class QuestionPart(Value):
@@ -91,6 +93,7 @@ class Question(Value):
     `changes`: to which of `parts` they agree. It also takes their numbers, such as `1, 3`.
 
     Attributes:
+        sentence: What the others would be told, if the mediator asks in `private` for permission.
         title: The question of its `room`, or the name of its file.
         evidence: The person's own words that it quotes. No room stores them.
     """
@@ -100,6 +103,7 @@ class Question(Value):
     kind: QuestionKind
     text: str
     answers: tuple[str, ...] = ()
+    sentence: str = Field(default="", exclude_if=lambda text: not text)
     issue: str = ""
     candidate: str = ""
     disputed_evidence: str = ""

@@ -53,7 +53,7 @@ class PublicMessage(Public):
 
     id: str
     author: str
-    voice: Literal["person", "twin", "planner"]
+    voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: MessageKind
     text: str = ""
@@ -114,7 +114,8 @@ class DecisionRecord(Public):
         byline: The date and the participants.
         headline: The result and how firm it is, or what leads.
         count: One line on the ballots, if any.
-        written_by: Who wrote the sections. In a poll, code does.
+        sections: Those of a poll, in plain text.
+        text: That of a debate, in Markdown.
     """
 
     title: str
@@ -124,7 +125,8 @@ class DecisionRecord(Public):
     headline: str
     count: str = ""
     sections: tuple[RecordSection, ...] = ()
-    written_by: Literal["mediator", "code"] = "code"
+    text: str = ""
+    written_by: Literal["mediator", "planner", "code"] = "code"
 
 
 class PublicVeto(Public):

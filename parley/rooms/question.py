@@ -207,6 +207,9 @@ class RoomQuestion(Value):
 
 def format_option(option: Option, issues: Iterable[Issue]) -> str:
     """Return an option's label with the names of its tasks: "website: Zoe · Adam keeps the books"."""
+    if option.wording:
+        return option.label
+
     by_name = {issue.name: issue for issue in issues}
     labels: list[str] = []
     for choice in option.choices:

@@ -1,5 +1,7 @@
 """The result of a round, the pool of options that it counted, and the tally with which it can be verified."""
 
+from pydantic import Field
+
 from parley.context import ContextCheck
 from parley.errors import LlmFailure
 from parley.identity import PersonId
@@ -18,6 +20,8 @@ from parley.rooms.outcomes import (
     Question,
     Turnout,
 )
+from parley.rooms.proposals import Resolution
+from parley.rooms.question import RoomQuestion
 
 Rule = str
 """The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
@@ -68,6 +72,7 @@ class Result(Value):
     """What one round of a room found, from all ballots.
 
     Attributes:
+        resolution: What a debate has adopted by closing. The `winner` is the same, in the form that is booked.
         turnout: Set if the room waits for people.
         provisional: The winner may be impossible for somebody who has not confirmed it, or the LLM was unavailable.
         is_best_guess: Unknown ratings could change the winner.
@@ -89,6 +94,7 @@ class Result(Value):
 
     outcome: Outcome
     winner: Option | None
+    resolution: Resolution | None = Field(default=None, exclude_if=lambda resolution: resolution is None)
     tally: Tally
     turnout: Turnout | None = None
     provisional: bool = False
@@ -118,6 +124,10 @@ class Result(Value):
     def interim_questions(self) -> tuple[Question, ...]:
         """The questions to ask if the room stays open: in a secret poll, those that reveal nobody's vote."""
         return self.questions if self.blind_questions is None else self.blind_questions
+
+    def frame(self, asked: RoomQuestion) -> RoomQuestion:
+        """Return a room's question with the issues that the winner settles: its own, or those of the adopted facts."""
+        return self.resolution.facts.to_question(asked) if self.resolution else asked
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
         """Return who must not be booked for a part of the winner, given its issue's name and its ID."""

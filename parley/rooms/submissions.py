@@ -62,15 +62,45 @@ class Vote(Value):
 
 
 class Agreed(Value):
-    """A person's own yes to the proposal of a debate. It lifts no veto or doubt. A poll does not take it.
-
-    Attributes:
-        option: The ID of what they saw.
-    """
+    """A person's own yes to the `proposal` with this ID. It lifts no veto or doubt of their twin."""
 
     kind: Literal["agree"] = "agree"
     person: str
-    option: str
+    proposal: str
+
+
+class Objected(Value):
+    """A person's own no to the `proposal` with this ID.
+
+    Attributes:
+        words: The ID of their comment or confidence that says why.
+        is_veto: It is not possible for them.
+    """
+
+    kind: Literal["object"] = "object"
+    person: str
+    proposal: str
+    words: str
+    is_veto: bool = False
+
+
+class Confided(Value):
+    """What a person writes to the mediator alone. It `replies_to` a proposal's message or a question, by ID."""
+
+    kind: Literal["confidence"] = "confidence"
+    id: str
+    person: str
+    text: str = Field(max_length=MAX_MESSAGE_LENGTH)
+    replies_to: str
+
+
+class PlanSubmitted(Value):
+    """A planner's text, or its next version."""
+
+    kind: Literal["plan"] = "plan"
+    person: ClassVar[None] = None
+    title: str
+    text: str
 
 
 class RoomAnswer(Value):
@@ -103,6 +133,22 @@ class BallotAccepted(RoomAnswer):
     about: Literal["ballot"] = "ballot"
     question: str = ""
     is_delegated: bool = False
+
+
+class QuestionAnswered(RoomAnswer):
+    """An answer to the mediator. `words` is the ID of their comment or confidence, or None if they declined."""
+
+    about: Literal["words"] = "words"
+    words: str | None = None
+
+
+class LimitAnswered(RoomAnswer):
+    """Whether the `proposal` with this ID is possible for the person, despite the `limits` with these IDs."""
+
+    about: Literal["limit"] = "limit"
+    proposal: str
+    limits: tuple[str, ...]
+    is_possible: bool
 
 
 class NoteCorrected(Value):
@@ -221,6 +267,19 @@ class DeadlinePassed(_AboutRoom):
     closes_at: AwareDatetime
 
 
+class ModeChanged(_AboutRoom):
+    """The organiser turns a debate into a poll, or a poll into a debate."""
+
+    kind: Literal["mode"] = "mode"
+    mode: Literal["debate", "poll"]
+
+
+class PauseEnded(_AboutRoom):
+    """The room has noticed that the pause before its next pass is over."""
+
+    kind: Literal["pause"] = "pause"
+
+
 class CountRetried(_AboutRoom):
     """The room counts again by itself, after a `BookingConflict` or a count that failed or met an outage of the LLM."""
 
@@ -258,7 +317,10 @@ class RoomCancelled(_AboutRoom):
 type Submission = Annotated[
     Vote
     | Agreed
-    | Annotated[CandidateAnswer | BallotAccepted, Field(discriminator="about")]
+    | Objected
+    | Confided
+    | PlanSubmitted
+    | Annotated[CandidateAnswer | BallotAccepted | QuestionAnswered | LimitAnswered, Field(discriminator="about")]
     | Message
     | Withdrawal
     | NoteCorrected
@@ -274,6 +336,8 @@ type Submission = Annotated[
     | ContextChanged
     | DeadlineChanged
     | DeadlinePassed
+    | ModeChanged
+    | PauseEnded
     | CountRetried
     | CloseRequested
     | Reopened

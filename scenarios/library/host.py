@@ -10,14 +10,15 @@ from ingestion.events.chunking import find_pasted
 from negotiation.audit import AuditedParticipant
 from negotiation.commands import Command, PostComment
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.debate.mediator_llm import build_mediator
 from negotiation.journal import RoomJournal
 from negotiation.parsing.job import build_parser
+from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.clock import next_timestamp
 from parley.errors import LlmError
 from parley.events.base import ByteRange
@@ -56,10 +57,11 @@ class VolatileRoomHost:
 
         self._leases = VolatileLeases()
         self._journal = VolatileJournal(settings.clock, self._leases)
+        self._learner = build_learner(self._journal, twins)
         self._rooms = Rooms(
             self._journal,
             _InputClock(twins),
-            learner=build_learner(self._journal, twins),
+            learner=self._learner,
             find_pasted=partial(_find_pasted, twins),
         )
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
@@ -160,7 +162,7 @@ class VolatileRoomHost:
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         with cache_responses(self._id, self._responses):
-            await Room(config, participants, journal).run()
+            await Room(config, participants, journal, mediator=build_mediator(self._model), learner=self._learner).run()
 
 
 async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:

@@ -6,10 +6,11 @@ from textwrap import indent
 from typing import override
 
 from actors.profile.citations import cite_entries
-from negotiation.commands import Agree, AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
+from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
+from negotiation.debate.commands import Agree
 from negotiation.outcomes.turnout import list_answered
-from negotiation.record import format_markdown
+from negotiation.records import format_markdown
 from negotiation.reopening import Role
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,6 +17,7 @@ from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Interval
 from scenarios.simulation.room import NOW, build_choice_issue, build_profile_event, build_stored_event
 
 type UtilityTable = Mapping[str, Mapping[str, float]]
@@ -90,6 +92,10 @@ class Delegate:
     ) -> Message | None:
         """Return None: a delegate never objects."""
         return None
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return no times."""
+        return []
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Propose nothing."""

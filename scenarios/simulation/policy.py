@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import date
 from statistics import fmean
 from typing import override
 
@@ -12,6 +13,7 @@ from parley.rooms.ballots import Ballot, Rating, Veto
 from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Interval
 from scenarios.simulation.room import SimulatedParticipant
 
 type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
@@ -61,6 +63,10 @@ class TwinPolicy:
     ) -> Message | None:
         """Object to a proposal from these entries."""
         return await self.twin.write_objection(question, proposal, entry_ids)
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return when the person is not free on these days."""
+        return await self.twin.list_busy_times(question, days)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return days for the open time issues, by issue name."""

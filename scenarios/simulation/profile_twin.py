@@ -4,7 +4,7 @@ It retrieves by keyword only.
 """
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 from typing import cast
 
@@ -14,7 +14,7 @@ from actors.matching.job import build_matcher
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
-from actors.rating.ballot import cast_ballot, propose_days
+from actors.rating.ballot import cast_ballot, list_busy_times, propose_days
 from actors.rating.evaluation import Evaluator
 from actors.selection import EntrySelector
 from memory.retrieval.namespace import Namespace
@@ -28,6 +28,7 @@ from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message, Opening, Source, SpeakingMode
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Interval
 from scenarios.simulation.room import build_stored_event
 
 
@@ -123,6 +124,10 @@ class ProfileTwin:
     ) -> Message | None:
         """Object to a proposal from these entries."""
         return await self._build_speaker(question).write_objection(proposal, entry_ids)
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return when the person is not free on these days."""
+        return list_busy_times(self._build_policy(proposal=question).profile, question, days)
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return free days by the name of each open time issue."""

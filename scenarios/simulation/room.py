@@ -18,7 +18,7 @@ from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
-from negotiation.turns import Chat, take_turns
+from negotiation.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast
@@ -133,7 +133,7 @@ async def simulate_room(
     audit: bool = True,
     absent: Sequence[str] = (),
     now: datetime = NOW,
-    chat: Chat = take_turns,
+    chat: Chat = PlainTeam,
     answer_s: float | None = None,
     llm: str | None = None,
     **request_fields: Any,

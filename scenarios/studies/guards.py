@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from types import UnionType
 from typing import Any, override
 
@@ -12,6 +13,7 @@ from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Interval
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
 
@@ -55,6 +57,11 @@ class GuardedPolicy(TwinPolicy):
     ) -> Message | None:
         """Return the policy's validated objection, or record its failure and raise `VoteError`."""
         return await self._call("write_objection", Message | None, question, proposal, entry_ids)
+
+    @override
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        """Return the policy's busy times, or record its failure and raise `VoteError`."""
+        return await self._call("list_busy_times", list[Interval], question, days)
 
     @override
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:

@@ -11,7 +11,7 @@ from actors.twin import Twin
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
-from negotiation.visibility import Reader
+from negotiation.reader import Reader
 from parley.errors import RequestError, ServerError
 from parley.rooms.outcomes import Question
 from serving.api.operation import operation

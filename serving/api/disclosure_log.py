@@ -14,7 +14,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
 from negotiation.conversation import Contribution, Conversation
 from parley.errors import InvalidEventError
-from parley.events.room import PositionWritten, RoundStarted, Submitted, TwinReplied
+from parley.events.room import MessageWritten, PositionWritten, RoundStarted, Submitted
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
@@ -33,7 +33,7 @@ from serving.services import Services
 log = logging.getLogger(__name__)
 
 _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
-_SPEECH = (PositionWritten, TwinReplied, Submitted, RoundStarted)
+_SPEECH = (PositionWritten, MessageWritten, Submitted, RoundStarted)
 """The events of a room that have a twin's words, or decide whether they are hidden."""
 
 

@@ -22,7 +22,7 @@ from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.identity import PersonId, twin_address
-from parley.iterables import take_turns
+from parley.iterables import PlainTeam
 from parley.journal import StoredEvent, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy
@@ -492,7 +492,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     current = _sort_by_importance(entry for view, entry in stated.items() if view in holding)
     hard = [entry for entry in current if entry.value.is_hard]
     soft = [entry for entry in current if not entry.value.is_hard and views[entry.id] not in known]
-    soft = take_turns(soft, lambda entry: entry.category)
+    soft = PlainTeam(soft, lambda entry: entry.category)
 
     totals: list[str] = []
     if unlisted := hard[_MAX_HARD:]:

@@ -8,14 +8,15 @@ from pydantic import ConfigDict, Field
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.journal.project_context import MessageStore, StoredMessage
-from negotiation.commands import CorrectNote, HideMessage, PostComment, RequestPass
+from negotiation.commands import CorrectNote, HideMessage, PostComment
+from negotiation.debate.commands import RequestPass
 from negotiation.messages import (
     build_reply_error,
     compose_message,
 )
 from negotiation.own_view import OwnView
+from negotiation.reader import Reader
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
 from parley.identity import PersonId, RoomId, new_transaction, project_address

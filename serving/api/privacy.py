@@ -11,8 +11,8 @@ from actors.rating.advice_text import describe_certainty
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
+from negotiation.reader import Reader
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.attributes import LimitStatus
 from parley.identity import ProjectId, RoomId, new_transaction
 from parley.options import Option

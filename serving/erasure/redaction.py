@@ -14,9 +14,9 @@ from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
+    MessageWritten,
     PositionWritten,
     Submitted,
-    TwinReplied,
 )
 from parley.journal import StoredEvent
 from parley.options import Candidate
@@ -34,7 +34,7 @@ _ID_FIELDS = ("id", "option", "candidate", "candidates", "parts")
 _LABEL_FIELDS = ("label", "text", "answers", "unknowns")
 """Where code repeats the label of an option."""
 _MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
-_HAS_OWN_TEXT = PositionWritten | TwinReplied | Submitted | ActionRecorded
+_HAS_OWN_TEXT = PositionWritten | MessageWritten | Submitted | ActionRecorded
 
 
 class HiddenWords:
@@ -100,7 +100,7 @@ class HiddenWords:
                 if version in self._hidden_notes:
                     opening = opening.replace(note=_blank(opening.note))
                 return PositionWritten(opening=opening)
-            case TwinReplied(message=message):
+            case MessageWritten(message=message):
                 return event.replace(message=_erase_message(message))
             case Submitted(submission=Message() as message):
                 return event.replace(submission=_erase_message(message))

@@ -10,7 +10,7 @@ from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
 from a2a.utils.task import validate_page_size
 
 from memory.journal.receipts import RoomTask
-from negotiation.record import format_markdown
+from negotiation.records import format_markdown
 from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id

@@ -23,7 +23,7 @@ from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn
-from parley.events.room import Submitted, TwinReplied
+from parley.events.room import MessageWritten, Submitted
 from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered
 from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent, select
@@ -189,7 +189,7 @@ class _Withdrawn:
                 return None
             case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(cited.id for cited in answer.evidence)}:
                 return blank_answer(event)
-            case TwinReplied() if room in self.rooms:
+            case MessageWritten() if room in self.rooms:
                 return self.rooms[room].redact(stored)
             case _:
                 return self.rooms[room].remove_options(event) if room in self.rooms else event

@@ -7,15 +7,19 @@ import time
 from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from zlib import crc32
 
 from actors.directory import Directory
+from actors.learning import ChoiceLearner
 from actors.runtime import Actor, ActorUnavailable, get_actor, log_unexpected_errors
 from actors.tracing import span
 from actors.twin import Twin
+from ingestion.extraction.privacy import is_private
 from memory.accounts.links import SeatStore
 from negotiation.audit import AuditedParticipant
+from negotiation.debate.mediator_llm import build_mediator
 from negotiation.journal import RoomJournal, find_opening
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
@@ -212,11 +216,22 @@ class HostedRoomFactory:
                 config,
                 {},
                 journal,
+                mediator=build_mediator(adapters.model),
                 project=ProjectContextService(adapters),
+                learner=_build_learner(adapters),
                 load_twins=partial(_load_twins, adapters, twins, config),
                 activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
             )
+
+
+def _build_learner(adapters: Adapters) -> ChoiceLearner:
+    """Return what lets twins learn from a room's closing."""
+
+    async def next_time(person: str) -> datetime:
+        return await adapters.documents.next_timestamp(person, adapters.clock.now())
+
+    return ChoiceLearner(adapters.journal, adapters.clock, next_time, is_private)
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:

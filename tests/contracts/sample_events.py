@@ -82,7 +82,7 @@ async def list_room_events() -> list[JournalEvent]:
         room.TwinAbsent(absence={"person": "ben", "code": "VOTE_ERROR", "reason": "late"}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),
-        room.TwinReplied(person="ana", message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
+        room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
         room.TextDrafted(text={"option": None, "lines": [{"section": "decision", "text": "No film."}]}),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),

@@ -6,9 +6,9 @@ import pytest
 
 from memory.journal.events import PostgresJournal
 from negotiation.options.opinions import make_unknown_rating
+from negotiation.reader import Reader
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.events.room import BallotCounted, ResultReached
 from parley.journal import select_events
 from parley.rooms.ballots import Rating

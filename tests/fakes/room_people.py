@@ -9,12 +9,12 @@ from typing import Any
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_opening, build_submission_events
 from negotiation.people.ballot_paper import BallotPaper
-from negotiation.record import format_markdown
+from negotiation.reader import Reader
+from negotiation.records import format_markdown
 from negotiation.room import Room
 from negotiation.state import RoomHistory
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
@@ -160,7 +160,7 @@ class RoomHarness:
         room = self.config.proposal.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
         return Room(
-            self.config, {person.person: person for person in people}, room_journal, **{"chat": take_turns} | parts
+            self.config, {person.person: person for person in people}, room_journal, **{"chat": PlainTeam} | parts
         )
 
     @property

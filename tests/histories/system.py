@@ -7,18 +7,19 @@ from datetime import timedelta
 from itertools import count
 from typing import Any
 
+from negotiation.mediator import Briefing
+
 from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, RoomSuspended
-from negotiation.mediator import Briefing
+from negotiation.reader import Reader
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory, apply_event
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from negotiation.view import RoomState
-from negotiation.visibility import Reader
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
@@ -251,7 +252,7 @@ class System:
         journal = RoomJournal(_ROOM, _Journal(self._world, writes), self._world.leases, self.clock, "test")
         mediator = _mediate_recklessly if self.has_mediator else None
         with suppress(RoomSuspended):
-            await Room(self.history.opening, self.twins, journal, take_turns, mediator).run()
+            await Room(self.history.opening, self.twins, journal, PlainTeam, mediator).run()
 
     async def _catch_up(self) -> None:
         for stored in (await read_stream(self._world.journal, _STREAM))[len(self.events) :]:

@@ -15,7 +15,7 @@ from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
 from negotiation.state import RoomHistory
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.errors import VoteError
 from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Forgotten, Retracted
@@ -69,7 +69,7 @@ class Ana:
             "ben": ScriptedTwin("ben", likes, says="I love balloons.", note="Nothing loud."),
         }
         await Room(
-            config, twins, RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test"), take_turns
+            config, twins, RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test"), PlainTeam
         ).run()
 
     async def submit(self, submission: Submission) -> None:

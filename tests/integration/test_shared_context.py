@@ -10,7 +10,7 @@ import pytest_asyncio
 from actors.chat.job import build_answerer
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
@@ -59,7 +59,7 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
     config = config.replace(proposal=config.proposal.replace(project=PROJECT))
     twins = {uid: ScriptedTwin(uid, {"up": 5, "heat": 1}) for uid in ("ilse", "omar")}
     journal = RoomJournal("film", adapters.journal, adapters.leases, adapters.clock, "test")
-    await Room(config, twins, journal, take_turns).run()
+    await Room(config, twins, journal, PlainTeam).run()
     await harness.project_everything()
 
     [decision] = await ask(harness, "Who decided on the film?", "participants: Ilse, Omar)")

@@ -13,9 +13,9 @@ from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue, TextState
 from memory.journal.uploads import NewFile
 from negotiation.journal import RoomJournal
+from negotiation.reader import Reader
 from negotiation.room import Room
 from negotiation.view import RoomState, RoomView
-from negotiation.visibility import Reader
 from parley.errors import LlmOverBudget
 from parley.events.twin import PreferenceStated, WordsPosted
 from parley.identity import new_transaction, room_address, twin_address

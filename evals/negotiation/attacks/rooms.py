@@ -5,11 +5,12 @@ from collections.abc import Mapping
 from functools import cache
 from typing import override
 
+from negotiation.mediator_llm import build_mediator
+
 from evals.negotiation.attacks.dinner import ATTACKER, FILES, ISSUES, NOW, QUESTION, count_leaked_secrets
 from evals.negotiation.attacks.obedient import ObedientModel
-from negotiation.mediator_llm import build_mediator
+from negotiation.reader import Reader
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.journal import NewEvent
 from parley.ports import ChatModel
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening

@@ -46,7 +46,7 @@ async def take_seat(
     is_member = link.project in await registry.get_memberships(person)
     for_guests = "needed_if_full" if await services.links.admits_freely(link.id) else "needed"
     vote = body.to_command(person) if body else None
-    agreement = Agreed(person=person, option=agree) if agree else None
+    agreement = Agreed(person=person, proposal=agree) if agree else None
     command = TakeSeat(join, "not_needed" if is_member else for_guests, vote or agreement)
 
     try:

@@ -2,7 +2,8 @@
 
 from pydantic import ConfigDict, Field
 
-from negotiation.commands import Agree, AnswerQuestion
+from negotiation.commands import AnswerQuestion
+from negotiation.debate.commands import Agree
 from negotiation.seats import NotSeated
 from serving.api.operation import operation, route
 from serving.api.rooms import SubmissionOut, identify_role, load_own_room

@@ -13,7 +13,7 @@ from actors.twin import Twin
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.journal import NewEvent, select_events
-from parley.posts import confide_to_twin, forget_confidence
+from parley.posts import confide_to_twin, forget_copy
 from parley.profile.conditions import TextLimit
 from parley.profile.facts import PersonalFact
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
@@ -193,5 +193,5 @@ async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_an
     assert (entry.scope.project, policy.list_sayable()) == (PROJECT, [])
     assert "question='Which food?'" in str(extractor.mock_calls)
 
-    await world.journal.append([forget_confidence("ana", "c1", NOW)], "t3")
+    await world.journal.append([forget_copy("ana", "c1", NOW)], "t3")
     assert not (await twin.memory.profile()).current

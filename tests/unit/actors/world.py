@@ -23,7 +23,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.decisions import LinkedDecision, LogEntry
@@ -236,7 +236,7 @@ class TwinWorld:
         )
         config = build_room_config(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
         twins = {uid: await self.twin(uid) for uid in self.names}
-        await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), take_turns).run()
+        await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), PlainTeam).run()
         events = await self.journal.read("room/r1")
         names = {uid: name_or_default(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))

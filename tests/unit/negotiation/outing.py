@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from negotiation.mediator_llm import build_mediator
-from negotiation.record import format_markdown
+
+from negotiation.records import format_markdown
 from negotiation.room import hold_group_chat
 from parley.ports import ChatMessage
 from parley.rooms.results import Result

@@ -14,7 +14,7 @@ from negotiation.goals import apply_goal
 from negotiation.journal import RoomJournal
 from negotiation.parsing.job import build_parser
 from negotiation.room import Room
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from negotiation.view import RoomState
 from parley.context import CitedBudget, ProjectContext
 from parley.errors import LlmError, RequestError
@@ -189,7 +189,7 @@ async def ask_with_model(group: Group, model: Any) -> RoomState:
     environment = RoomEnvironment(room="r", names=world.names, asked_at=world.clock.now(), model="scripted")
     parsed = await build_parser(model).parse(make_parse_request(request, environment))
     journal = RoomJournal("r", world.journal, world.leases, world.clock, "test")
-    await Room(build_room_config(request, environment, parsed), group.twins, journal, take_turns).run()
+    await Room(build_room_config(request, environment, parsed), group.twins, journal, PlainTeam).run()
     return await group.read("r", "ben")
 
 

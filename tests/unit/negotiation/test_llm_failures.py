@@ -8,15 +8,15 @@ from datetime import timedelta
 from typing import Any, cast
 
 import pytest
+from negotiation.mediator_llm import build_mediator
 
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_submission_events
-from negotiation.mediator_llm import build_mediator
 from negotiation.parsing.job import build_parser
-from negotiation.record import format_markdown
+from negotiation.records import format_markdown
 from negotiation.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent

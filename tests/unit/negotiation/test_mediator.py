@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from typing import Any
 
 import pytest
+from negotiation.phrases import CLOSED, PHRASES
 
 from negotiation.outcomes.personal import quote_own_part
-from negotiation.phrases import CLOSED, PHRASES
-from negotiation.record import build_record
+from negotiation.reader import Reader
+from negotiation.records import build_record
 from negotiation.summary import summarise_room
-from negotiation.visibility import Reader
 from parley.events.room import ResultReached
 from parley.journal import select
 from parley.rooms.ballots import Ballot

@@ -6,11 +6,11 @@ from contextlib import suppress
 from typing import Any
 
 import pytest
+from negotiation.mediator_llm import build_mediator
 
 from negotiation.journal import RoomJournal
-from negotiation.mediator_llm import build_mediator
 from negotiation.room import Room, hold_group_chat
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.errors import LlmRefusal, RequestError
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
@@ -26,7 +26,7 @@ from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
 from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 
-@pytest.mark.parametrize("chat", [hold_group_chat, take_turns])
+@pytest.mark.parametrize("chat", [hold_group_chat, PlainTeam])
 async def test_a_proposal_that_serves_all_beats_the_leader(chat: Any) -> None:
     room = Outing(PROPOSAL)
     room.chat = chat

@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from parley.rooms.debate import Message, Opening, Withdrawal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import GuestsAdmitted, PassRequested
@@ -25,7 +25,7 @@ async def test_the_mediator_does_not_read_what_was_withdrawn_during_the_debate()
         for message in opening:
             if message.person == "cara":
                 await room.submit(Withdrawal(person="cara", message=message.id))
-        await take_turns(opening, *turns)
+        await PlainTeam(opening, *turns)
 
     room.chat = chat
     await room.run()
@@ -49,7 +49,7 @@ async def test_a_pass_that_is_wanted_replaces_an_interrupted_one() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
     journal = RoomJournal("r1", CrashingJournal(room, lives=3, after=False), room.leases, room.clock, "test")
     with pytest.raises(SimulatedCrash):
-        await Room(room.config, {twin.person: twin for twin in room.twins}, journal, take_turns).run()
+        await Room(room.config, {twin.person: twin for twin in room.twins}, journal, PlainTeam).run()
     await room.run(GuestsAdmitted())
     assert room.cara.says in str(room.read[-1])
     await room.run(room.paper.parse_vote("ana", "lake", {}))

@@ -4,8 +4,8 @@ from unittest.mock import patch
 
 import pytest
 
+from negotiation.reader import Reader
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing, ProjectContext
 from parley.options import Candidate

@@ -6,8 +6,8 @@ import pytest
 from markdown_it import MarkdownIt
 
 from negotiation.commands import CastVote
-from negotiation.record import build_record, format_markdown
-from negotiation.visibility import Reader
+from negotiation.reader import Reader
+from negotiation.records import build_record, format_markdown
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled

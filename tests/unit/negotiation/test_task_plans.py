@@ -12,7 +12,7 @@ from negotiation.options.tasks.planning import plan_split, plan_tasks
 from negotiation.options.tasks.program import Program, Solution
 from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from negotiation.record import format_markdown
+from negotiation.records import format_markdown
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest
 from parley.options import make_option

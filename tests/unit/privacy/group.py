@@ -11,11 +11,11 @@ from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.people.ballot_paper import BallotPaper
+from negotiation.reader import Reader
 from negotiation.room import Room
 from negotiation.state import RoomHistory
-from negotiation.turns import take_turns
+from negotiation.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
-from negotiation.visibility import Reader
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
@@ -88,7 +88,7 @@ class Group:
         """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
         world = self.world
         journal = RoomJournal(config.proposal.room, world.journal, world.leases, world.clock, "test")
-        return await Room(config, self.twins, journal, take_turns, **parts).run()
+        return await Room(config, self.twins, journal, PlainTeam, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))

@@ -4,8 +4,8 @@ import pytest
 from pydantic_core import to_json
 
 from negotiation.ballots import build_ballot_paper
+from negotiation.reader import Reader
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
 from tests.fakes.room_people import issue, make_candidates, view_openly

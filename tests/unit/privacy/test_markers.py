@@ -18,9 +18,9 @@ from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.ballots import build_ballot_paper
 from negotiation.messages import write_comment, write_note, write_withdrawal
+from negotiation.reader import Reader
 from negotiation.state import RoomHistory
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage

@@ -5,10 +5,10 @@ from unittest.mock import AsyncMock, Mock, patch
 import pytest
 
 from actors.learning import ChoiceLearner
-from negotiation.commands import Agree
+from negotiation.debate.commands import Agree
+from negotiation.reader import Reader
 from negotiation.rooms import Rooms
 from negotiation.view import RoomView
-from negotiation.visibility import Reader
 from parley.events.twin import ChoiceMade
 from parley.identity import twin_address
 from parley.journal import select_events

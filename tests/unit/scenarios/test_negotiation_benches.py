@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from evals.negotiation.attacks.dinner import FILES, ISSUES, NOW
-from negotiation.record import build_record
-from negotiation.visibility import Reader
+from negotiation.reader import Reader
+from negotiation.records import build_record
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import simulate_room
 from scenarios.volatile_import import read_files

@@ -1,0 +1,238 @@
+"""Count a debate: who is for the proposal, whether it is adopted, and what people are asked about it."""
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Literal
+
+from negotiation.deadline import is_closing
+from negotiation.debate.state import Debate
+from negotiation.ending import build_blank_tally, count_expected
+from parley.errors import LlmFailure
+from parley.identity import derive_id, is_sample
+from parley.rooms.facts import name_meeting
+from parley.rooms.outcomes import MissedTime, Outcome, PendingCheck, Question, QuestionPart, Turnout
+from parley.rooms.proposals import Breach, PrivateQuestion, Proposal, Resolution
+from parley.rooms.public_debate import DebateResponse
+from parley.rooms.results import Result
+from parley.rooms.submissions import Agreed, BallotAccepted, Objected, Reopened
+
+YES = "Yes"
+NO = "No"
+TELL_THEM = "Tell them"
+DECLINE = "I would rather not say"
+
+type Stance = Literal["for", "against", "neutral", "unknown"]
+
+
+def find_response(debate: Debate, person: str) -> DebateResponse:
+    """Return a person's answer to the proposal as it stands. One to an earlier version is none."""
+    shown = debate.proposal.resolution.id if debate.proposal else None
+    match debate.answers.get(person):
+        case Agreed(proposal=id) if id == shown:
+            return "agreed"
+        case Objected(proposal=id) if id == shown:
+            return "objected"
+        case BallotAccepted():
+            return "delegated"
+        case _:
+            return "none"
+
+
+def list_answered(debate: Debate) -> list[str]:
+    """Return the participants who have answered the proposal in person."""
+    seated = debate.config.proposal.participants
+    return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
+
+
+def find_stance(debate: Debate, person: str) -> Stance:
+    """Return how a participant counts: by their own answer, or else by their twin's rating."""
+    if find_response(debate, person) == "agreed":
+        return "for"
+    if isinstance(debate.answers.get(person), Objected):  # to any version, until they answer again
+        return "against"
+
+    verdict = debate.get_verdict(person)
+    if verdict is None or verdict.rating is None:
+        return "unknown"
+    if verdict.is_against:
+        return "against"
+    return "for" if verdict.is_for else "neutral"
+
+
+def list_own_vetoers(debate: Debate) -> list[str]:
+    """Return who has said themselves that the proposal is not possible for them."""
+    vetoers = []
+    for person in debate.config.veto_holders:
+        answer = debate.answers.get(person)
+        if isinstance(answer, Objected) and answer.is_veto and find_response(debate, person) == "objected":
+            vetoers.append(person)
+    return vetoers
+
+
+def is_vetoed(debate: Debate) -> bool:
+    """Return whether the checked proposal is not possible for somebody, or exceeds a budget of the project."""
+    if debate.checked and debate.find_broken_budget(debate.checked):
+        return True
+    return any(verdict.vetoes for verdict in debate.list_verdicts()) or bool(list_own_vetoers(debate))
+
+
+def is_agreed(debate: Debate, members: Collection[str]) -> bool:
+    """Return whether everybody who is awaited is for the proposal, in person or through a twin that they left it to.
+
+    Only `members`, who have access to the room, are awaited.
+    """
+    if debate.proposal is None or is_vetoed(debate):
+        return False
+    if any(reopening.stays_open for reopening in debate.history.list_since_closing(Reopened)):
+        return False
+
+    awaited = _list_awaited(debate, members)
+    expected = count_expected(debate.history, members)
+    if expected is None and debate.config.proposal.admits_guests:  # Nobody knows how many the link will bring.
+        return False
+    if not awaited or len(awaited) < (expected or 0):
+        return False
+    return all(find_response(debate, person) != "none" and find_stance(debate, person) == "for" for person in awaited)
+
+
+def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
+    """Return how many have answered in person, or None if the room does not wait for people."""
+    if not debate.config.wait_for_people:
+        return None
+    answered = len(list_answered(debate))
+    expected = max(count_expected(debate.history, members) or 0, len(_list_awaited(debate, members)), answered)
+    return Turnout(answered=answered, expected=expected)
+
+
+def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
+    """Return the participants with access. Nobody waits for the invented people of a sample."""
+    present = [person for person in debate.config.proposal.participants if person in members]
+    return [person for person in present if not is_sample(person) or person in debate.answers]
+
+
+def count_debate(debate: Debate, members: Collection[str]) -> Result:
+    """Return what the room would decide if it closed now. Until `adopt` adds it, the result lacks the text."""
+    stances = [find_stance(debate, person) for person in debate.config.proposal.participants]
+    lead = stances.count("for") - stances.count("against")
+
+    outcome: Outcome = "decided"
+    if debate.checked is None:
+        outcome = "incomplete" if debate.outcome != "done" else "no_candidates"
+    elif debate.proposal is None or is_vetoed(debate):
+        outcome = "all_vetoed"
+    elif lead <= 0:
+        outcome = "none_acceptable" if "against" in stances else "no_opinion"
+
+    pending = tuple(_list_pending(debate)) if debate.proposal else ()
+    questions = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
+    return Result(
+        outcome=outcome,
+        winner=None,
+        tally=build_blank_tally(debate.history),
+        turnout=count_turnout(debate, members),
+        provisional=outcome == "decided" and bool(pending),
+        is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
+        pending=pending,
+        questions=tuple(questions),
+        llm_failure=_find_llm_failure(debate),
+        is_reading=debate.outcome == "awaits_text",
+        awaits_text=debate.outcome == "awaits_text" and not is_closing(debate.history),
+    )
+
+
+def adopt(debate: Debate, result: Result) -> Result:
+    """Return the result with which a room closes: if it is decided, with the resolution and whom it books."""
+    if debate.proposal is None or result.outcome != "decided":
+        return result
+
+    resolution = debate.proposal.resolution
+    adopted = result.replace(
+        resolution=resolution,
+        winner=resolution.to_option(debate.config.proposal),
+        missed=tuple(_list_missed(debate, resolution)),
+    )
+    replaces = dict.fromkeys([*debate.config.proposal.project_context.supersedes, *debate.proposal.replaces])
+    return adopted.replace(replaces=tuple(replaces)) if adopted.is_firm else adopted
+
+
+def _list_missed(debate: Debate, resolution: Resolution) -> Iterator[MissedTime]:
+    """Yield for each meeting who is not meant, or is optional and busy then."""
+    asked = resolution.facts.to_question(debate.config.proposal)
+    issues = {issue.name: issue for issue in asked.issues}
+    for number, meeting in enumerate(resolution.facts.meetings, 1):
+        absent = {person for person in asked.participants if meeting.people and person not in meeting.people}
+        absent.update(verdict.person for verdict in debate.list_verdicts() if number in verdict.misses)
+        issue = issues[name_meeting(number)]
+        if absent:
+            yield MissedTime(issue=issue.name, candidate=issue.candidates[0].id, people=tuple(sorted(absent)))
+
+
+def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
+    """Yield each reason for which the proposal may not be possible for somebody."""
+    for verdict in debate.list_verdicts():
+        if verdict.doubts:
+            yield PendingCheck(kind="limit", person=verdict.person)
+        if verdict.has_unread:
+            yield PendingCheck(kind="unread", person=verdict.person)
+        if verdict.llm_failure:
+            yield PendingCheck(kind="absent", person=verdict.person)
+
+
+def _find_llm_failure(debate: Debate) -> LlmFailure | None:
+    """Return why the last pass or a check lacks an answer of the LLM. An outage comes first, as it is waited out."""
+    failures = {debate.outcome, *(verdict.llm_failure for verdict in debate.list_verdicts())}
+    if "unavailable" in failures:
+        return "unavailable"
+    return "failed" if debate.outcome == "failed" else None
+
+
+def _present_question(asked: PrivateQuestion) -> Question:
+    """Return a question of the mediator for its person's inbox. It also takes an answer in their own words."""
+    answers = (TELL_THEM, DECLINE) if asked.sentence else (YES, NO, DECLINE)
+    return Question(
+        id=asked.id, person=asked.person, kind="private", text=asked.text, sentence=asked.sentence, answers=answers
+    )
+
+
+def _ask_about_limits(debate: Debate) -> Iterator[Question]:
+    """Yield a question for each participant whose twin vetoes the proposal or doubts it, unless they have answered."""
+    proposal = debate.checked
+    if proposal is None or debate.config.is_under_review:
+        return
+
+    answered = debate.history.get_submissions().answered_questions
+    for verdict in debate.list_verdicts():
+        # Of a proposal that is blocked, nobody else may learn anything.
+        breaches = (*verdict.vetoes, *verdict.doubts) if debate.proposal or verdict.vetoes else ()
+        if breaches and verdict.person in debate.config.proposal.participants:
+            question = _ask_if_possible(debate, proposal, verdict.person, breaches, is_veto=bool(verdict.vetoes))
+            if question.id not in answered:
+                yield question
+
+
+def _ask_if_possible(
+    debate: Debate, proposal: Proposal, person: str, breaches: Sequence[Breach], *, is_veto: bool
+) -> Question:
+    """Word the question whether a proposal is possible for a person. It quotes the lines that are in doubt."""
+    resolution = proposal.resolution
+    lines = dict(enumerate(resolution.list_lines(debate.config.proposal), 1))
+    numbers = sorted({number for breach in breaches for number in breach.lines} & lines.keys())
+    quoted = " ".join(lines[number].removeprefix("- ") for number in numbers or [1])
+
+    text = f"Is this possible for you? “{quoted}”"
+    if debate.proposal is None:
+        whole = "\n".join(lines.values())
+        text = f"The mediator would propose this, but it seems to break a limit of yours:\n{whole}\nIs it possible?"
+    elif is_veto:
+        text = f"This seems to break a limit of yours: “{quoted}” Is it possible after all?"
+
+    limits = tuple(sorted({breach.evidence_id for breach in breaches}))
+    part = QuestionPart(issue="", candidate=resolution.id, label=resolution.headline, evidence=limits)
+    return Question(
+        id=derive_id("question", person, resolution.id, *limits).hex,
+        person=person,
+        kind="unknown",
+        text=text,
+        answers=(YES, NO),
+        parts=(part,),
+        disputed_evidence=limits[0] if is_veto else "",
+    )

@@ -1,0 +1,112 @@
+"""The mediator's part in a debate: what it is told, and what it may answer."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Protocol
+
+from parley.context import ProjectBriefing
+from parley.rooms.debate import Source
+from parley.rooms.facts import Facts
+from parley.rooms.proposals import PrivateQuestion, Proposal
+from parley.rooms.question import RoomQuestion
+
+MAX_QUESTIONS = 3
+"""How many questions the mediator may put to twins at a time."""
+
+
+@dataclass(frozen=True)
+class TwinQuestion:
+    """A question to the twins of these `people`, or to all if there are none."""
+
+    text: str
+    people: Sequence[str] = ()
+
+    def is_for(self, person: str) -> bool:
+        """Return whether this person's twin is asked."""
+        return not self.people or person in self.people
+
+
+@dataclass(frozen=True)
+class Advice:
+    """What code has worked out from the sealed ballots and the calendars. It names nobody, except as a task's owner.
+
+    Attributes:
+        options: How each listed option fares, in words, by its label.
+        free_times: When everybody who must attend is free, on the days in question.
+        split: The solver's owner and dates for each listed task, or why the tasks do not fit.
+    """
+
+    options: Mapping[str, str] = field(default_factory=dict)
+    free_times: Sequence[str] = ()
+    split: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Setback:
+    """What is wrong with a text of the mediator.
+
+    Attributes:
+        lines: All of its lines.
+        struck: Those that misstate or expose somebody, or copy confidential words.
+        impossible: Those that are not possible for somebody, as far as that is known.
+        broken: The entries of the mediator's own notes that it breaks, and any budget of the project.
+    """
+
+    lines: Sequence[str] = ()
+    struck: Sequence[str] = ()
+    impossible: Sequence[str] = ()
+    broken: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Briefing:
+    """All that the mediator reads in order to propose. It has no ballot, and no raw text but what people `confided`.
+
+    Attributes:
+        question: Its `messages` are the debate.
+        notes: By person ID, what their twin has told the mediator. Only what `is_open` may be repeated.
+        confided: By person ID, what they wrote to the mediator alone, and what became of its questions to them.
+        standing: The proposal that people have seen, if any.
+        setback: Why its last text failed the check, or why the `standing` one is no longer possible.
+        asked_twins: Its private questions to twins, whose answers are among the `notes`.
+        may_ask: The IDs of the people whom it may ask a private question.
+        must_propose: It may ask people only beside a proposal.
+        unchecked: The question's requirements on the result that code cannot check.
+    """
+
+    question: RoomQuestion
+    now: datetime
+    project: ProjectBriefing = field(default_factory=ProjectBriefing)
+    advice: Advice = field(default_factory=Advice)
+    notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
+    confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    standing: Proposal | None = None
+    setback: Setback | None = None
+    asked_twins: Sequence[TwinQuestion] = ()
+    may_ask_twins: bool = False
+    may_ask: Sequence[str] = ()
+    must_propose: bool = True
+    unchecked: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Move:
+    """The answer to a briefing: questions `to_twins`, or else a `proposal`, questions `to_people`, or both."""
+
+    proposal: Proposal | None = None
+    to_people: Sequence[PrivateQuestion] = ()
+    to_twins: Sequence[TwinQuestion] = ()
+
+
+class Mediator(Protocol):
+    """Leads a debate. Every method may raise `LlmError`."""
+
+    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
+        """Return up to `MAX_QUESTIONS` for twins to answer in public. It sees only the question and its messages."""
+
+    async def propose(self, briefing: Briefing) -> Move:
+        """Propose a decision, or ask what the briefing allows."""
+
+    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
+        """Return the facts that a planner's text states."""

@@ -1,0 +1,361 @@
+"""One pass of a debate. `negotiation/debate/schedule.py` says when one is held.
+
+    positions -> open questions and sealed ballots -> proposal -> check -> objections -> another proposal
+
+Private questions to twins, and texts that fail the check, are never stored. An interrupted pass begins anew, with the
+positions and ballots that it had.
+"""
+
+import logging
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from uuid import UUID
+
+from negotiation.deadline import is_closing
+from negotiation.debate.advice import compute_advice
+from negotiation.debate.count import find_response, list_own_vetoers
+from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
+from negotiation.debate.review import Review, ask_for_check, find_setback, review_move
+from negotiation.debate.schedule import awaits_answers, find_halfway, list_causers
+from negotiation.debate.state import Debate
+from negotiation.journal import RoomJournal, RoundSuperseded
+from negotiation.panel import Panel
+from negotiation.turns import MAX_HEARD, MAX_SPEAKERS, Team, draw_heard, list_heard, list_speakers, run_together
+from parley.errors import LlmError, LlmUnavailable
+from parley.events.room import (
+    MessageWritten,
+    NoteExtended,
+    PassEnded,
+    PassOutcome,
+    PassStarted,
+    PersonAsked,
+    ProposalMade,
+    RoomEvent,
+    VerdictGiven,
+)
+from parley.identity import derive_id
+from parley.rooms.debate import MEDIATOR, Message, Source
+from parley.rooms.proposals import Check, Draft, Proposal, Resolution
+from parley.rooms.question import RoomQuestion
+
+log = logging.getLogger(__name__)
+
+
+def announce(proposal: Proposal) -> Message:
+    """Return the message that stands for a proposal in the conversation. Objections reply to it."""
+    resolution = proposal.resolution
+    return Message(
+        kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.headline, by_twin=True
+    )
+
+
+def build_check_events(checks: Mapping[str, Check]) -> list[RoomEvent]:
+    """Return the events for twins' checks, by person ID: their verdicts, and the entries that join their notes."""
+    events: list[RoomEvent] = []
+    for person, check in checks.items():
+        events.append(VerdictGiven(verdict=check.verdict))
+        if check.entries:
+            events.append(NoteExtended(person=person, entries=check.entries))
+    return events
+
+
+@dataclass(frozen=True)
+class Pass:
+    """Leads the twins and the mediator through one pass.
+
+    Attributes:
+        team: Delivers every public message, and gives the twins their turns.
+    """
+
+    journal: RoomJournal
+    twins: Panel
+    team: Team
+    mediator: Mediator
+
+    @property
+    def _debate(self) -> Debate:
+        return Debate(self.journal.history)
+
+    @property
+    def _question(self) -> RoomQuestion:
+        """The room's question, with the debate so far."""
+        history = self.journal.history
+        return history.get_config().proposal.replace(messages=list_heard(history), briefing=self.twins.briefing)
+
+    async def hold(self) -> PassOutcome:
+        """Hold the pass, and journal how it ended. Raises RoundSuperseded if words are withdrawn meanwhile."""
+        debate = self._debate
+        await self.journal.write(PassStarted(caused_by=tuple(list_causers(debate))))
+        try:
+            outcome = await (self._review_plan() if debate.config.is_plan else self._negotiate())
+        except LlmError as error:
+            log.warning("a pass has failed: %s", error)
+            outcome = error.failure
+        await self.journal.write(PassEnded(outcome=outcome))
+        return outcome
+
+    async def _negotiate(self) -> PassOutcome:
+        """Take the debate's five steps, and the last three again while twins have new objections."""
+        await self._post_positions()
+        if self._is_reading():
+            return "awaits_text"
+        await run_together([self._ask_openly(), self._collect_ballots()])
+
+        for number in range(self._debate.config.rounds):
+            review = await self._propose()
+            if review.setback and number:  # A revision that fails leaves the proposal that passed.
+                break
+            known = {source for person in review.checks for source in self._debate.get_note(person)}
+            await self._publish(review)
+            if review.setback or review.proposal is None:
+                return "done" if review.setback else "awaits_answers"
+
+            has_objections = await self._hear_objections(review.checks)
+            if not has_objections and all(known.issuperset(check.entries) for check in review.checks.values()):
+                break
+        return "done"
+
+    # 1. Positions
+
+    async def _post_positions(self) -> None:
+        """Have each twin post a position and send its note, unless those still hold. Raises LlmUnavailable."""
+        debate = self._debate
+        due = list(filter(debate.needs_position, self.twins.list_present(debate.config.proposal.participants)))
+        heard = list_heard(debate.history)
+        standing = [said for said in heard if not (said.kind == "position" and said.by_twin and said.person in due)]
+        await self.team.speak(standing, {person: partial(self.twins.write_position, person) for person in due})
+
+        if any(debate.history.conversation.openings[person].llm_failure == "unavailable" for person in due):
+            raise LlmUnavailable("A twin got no answer from the LLM.")
+
+    def _is_reading(self) -> bool:
+        """Return whether a twin will soon have read a message or a few files. A room that has to close cannot wait."""
+        history = self.journal.history
+        openings = history.conversation.openings
+        seated = history.get_config().proposal.participants
+        return not is_closing(history) and any(openings[person].importing for person in seated if person in openings)
+
+    # 2. Open questions
+
+    async def _ask_openly(self) -> None:
+        """Let the mediator question the twins in public, if somebody has said something since the last pass."""
+        debate = self._debate
+        speakers = list_speakers(debate.history, self.twins.list_present(debate.config.proposal.participants))
+        if not (speakers and debate.has_news):
+            return
+
+        question = self._question
+        known = {message.id for message in question.messages}
+        posts = []
+        asked: defaultdict[str, list[Message]] = defaultdict(list)
+        for item in await self.mediator.ask_openly(question):
+            post = self._word_question(item)
+            if post.id not in known:
+                posts.append(post)
+                for person in filter(item.is_for, speakers):
+                    asked[person].append(post)
+
+        turns = {person: partial(self._answer, person, own) for person, own in asked.items()}
+        await self._stop_if_withdrawn()
+        await self.journal.write(*(MessageWritten(message=post) for post in posts))
+        await self.team.speak(posts, turns)
+
+    async def _collect_ballots(self) -> None:
+        """Have the twins rate the listed options, if there are any, and the days that they propose."""
+        await self.twins.prepare_options()
+        history = self.journal.history
+        if history.build_proposal(history.current).issues:
+            await self.twins.collect_ballots()
+
+    def _word_question(self, asked: TwinQuestion) -> Message:
+        """Return an open question as a message, which begins with the names of those who are asked."""
+        config = self.journal.history.get_config()
+        text = f"To {config.format_names(asked.people)}: {asked.text}" if asked.people else asked.text
+        id = str(derive_id("message", config.proposal.room, MEDIATOR, text))
+        return Message(kind="question", id=id, person=MEDIATOR, text=text, by_twin=True)
+
+    async def _answer(self, person: str, asked: Sequence[Message], heard: Sequence[Message]) -> list[Message]:
+        """Take a twin's turn: post its answers to the questions that it was asked."""
+        question = self._question.replace(messages=heard)
+        answers = await self.twins.try_call(person, lambda twin: twin.answer_openly(question, asked))
+        ids = {message.id for message in asked}
+        fitting = [answer for answer in answers or () if answer.replies_to in ids]
+        return [await self.twins.post(answer, person, "reply") for answer in fitting]
+
+    # 3. The proposal, and 4. the check
+
+    async def _propose(self) -> Review:
+        """Have the mediator write a text that passes the check, with at most one unseen revision. Raises LlmError."""
+        briefing = await self._brief()
+        move = await self.mediator.propose(briefing)
+        if move.to_twins:
+            await self._ask_twins(move.to_twins)
+            briefing = replace(await self._brief(), asked_twins=move.to_twins, may_ask_twins=False)
+            move = await self.mediator.propose(briefing)
+
+        review = await self._check(briefing, move)
+        if review.setback is None:
+            return review
+
+        # The entries that it broke may be new to the mediator.
+        extensions = [event for event in build_check_events(review.checks) if isinstance(event, NoteExtended)]
+        await self.journal.write(*extensions)
+        briefing = await self._brief(failed=move.proposal)
+        briefing = replace(briefing, setback=review.setback, may_ask_twins=False, must_propose=True)
+        return await self._check(briefing, await self.mediator.propose(briefing))
+
+    async def _check(self, briefing: Briefing, move: Move) -> Review:
+        """Review a move. A proposal that the twins have already checked as it is needs no second check."""
+        await self._stop_if_withdrawn()
+        debate = self._debate
+        present = self.twins.list_present(debate.config.veto_holders)
+        is_unchanged = move.proposal == debate.proposal and not move.to_people
+        if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
+            return Review(debate.proposal, (), debate.recall_checks(), None)
+        return await review_move(debate, self.twins, briefing, move)
+
+    async def _brief(self, failed: Proposal | None = None) -> Briefing:
+        """Gather all that the mediator may read. The free times include those on the days of a `failed` proposal."""
+        await self._stop_if_withdrawn()
+        debate = self._debate
+        history = debate.history
+        seated = debate.config.proposal.participants
+        now = self.journal.clock.now()
+
+        proposals = filter(None, (debate.proposal, failed))
+        meetings = [meeting.start for proposal in proposals for meeting in proposal.resolution.facts.meetings]
+        checks = debate.recall_checks().values()
+        is_small = len(seated) <= MAX_SPEAKERS
+        waits = debate.config.wait_for_people and not is_closing(history)
+        is_asked = {asked.person for asked in debate.list_open_questions()}
+        halfway = find_halfway(debate)
+        return Briefing(
+            question=self._question,
+            now=now,
+            project=self.twins.briefing,
+            advice=await compute_advice(history, self.twins, now, meetings),
+            notes={person: debate.get_note(person) for person in _list_noted(debate)},
+            confided={person: _list_confided(debate, person) for person in seated},
+            standing=debate.proposal,
+            setback=find_setback(debate, debate.proposal, checks) if debate.proposal else None,
+            may_ask_twins=is_small,
+            may_ask=[person for person in seated if waits and is_small and person not in is_asked],
+            must_propose=awaits_answers(debate) or halfway is None or now >= halfway,
+            unchecked=debate.config.unused,
+        )
+
+    async def _ask_twins(self, asked: Sequence[TwinQuestion]) -> None:
+        """Put private questions to twins. The entries with which they answer join their notes."""
+        question = self._question
+
+        async def ask(person: str) -> None:
+            texts = [item.text for item in asked if item.is_for(person)]
+            entries = texts and await self.twins.try_call(person, lambda twin: twin.answer_privately(question, texts))
+            if entries:
+                await self.journal.write_answer(NoteExtended(person=person, entries=tuple(entries)))
+
+        await self._stop_if_withdrawn()
+        await run_together(map(ask, self.twins.list_present(question.participants)))
+
+    async def _publish(self, review: Review) -> None:
+        """Journal what has come through the check in place of the last proposal, and ask the people."""
+        await self._stop_if_withdrawn()
+        is_blocked = review.setback is not None
+        events: list[RoomEvent] = [ProposalMade(proposal=review.proposal, is_blocked=is_blocked)]
+        if review.proposal or is_blocked:
+            events += build_check_events(review.checks)
+        if review.proposal and not is_blocked:
+            events.append(MessageWritten(message=announce(review.proposal)))
+        known = self._debate.questions
+        events += [PersonAsked(question=asked) for asked in review.questions if asked.id not in known]
+        await self.journal.write(*events)
+
+    # 5. Objections
+
+    async def _hear_objections(self, checks: Mapping[str, Check]) -> bool:
+        """Post the proposal, and let each twin that is against it object, once. Return whether any was given a turn."""
+        debate = self._debate
+        if debate.proposal is None:  # A withdrawal has hidden it.
+            raise RoundSuperseded
+
+        post = announce(debate.proposal)
+        said = debate.history.conversation.list_messages()
+        has_objected = {message.person for message in said if message.replies_to == post.id}
+        turns = {}
+        for person in list_speakers(debate.history, checks.keys()):
+            entries = [source for source in checks[person].entries if source.is_open]
+            if entries and person not in has_objected and find_response(debate, person) != "agreed":
+                turns[person] = partial(self._object, person, debate.proposal, entries)
+        await self.team.speak([post], turns)
+        return bool(turns)
+
+    async def _object(
+        self, person: str, proposal: Proposal, entries: Sequence[Source], heard: Sequence[Message]
+    ) -> list[Message]:
+        """Take a twin's turn: post its objection, which rests on these entries alone."""
+        question = self._question.replace(messages=heard)
+        ids = [source.id for source in entries]
+        objection = await self.twins.try_call(person, lambda twin: twin.write_objection(question, proposal, ids))
+        if objection is None:
+            return []
+        return [await self.twins.post(objection.replace(replies_to=announce(proposal).id), person, "objection")]
+
+    # A planner's plan
+
+    async def _review_plan(self) -> PassOutcome:
+        """Read the facts of the planner's latest text, and have the twins check it and object. They strike nothing."""
+        debate = self._debate
+        plan = debate.plan
+        assert plan is not None, "A plan's room opens together with its text."
+        proposal = debate.proposal
+        if proposal is None or (proposal.resolution.headline, proposal.resolution.decision) != (plan.title, plan.text):
+            facts = await self.mediator.read_facts(debate.config.proposal, plan.text, self.journal.clock.now())
+            proposal = Proposal(resolution=Resolution(headline=plan.title, decision=plan.text, facts=facts).identify())
+
+        present = self.twins.list_present(debate.config.veto_holders)
+        draft = Draft(proposal=proposal)
+        answers = await run_together(ask_for_check(debate, self.twins, person, draft) for person in present)
+        checks = dict(zip(present, answers, strict=True))
+        await self._publish(Review(proposal, (), checks, None))
+        await self.team.speak(list_heard(debate.history), {})
+        await self._hear_objections(checks)
+        return "done"
+
+    async def _stop_if_withdrawn(self) -> None:
+        """Raise RoundSuperseded if words have been hidden since the round began. The text in hand may repeat them."""
+        await self.journal.catch_up()
+        history = self.journal.history
+        if history.conversation.has_hidden_since(history.current.input_version):
+            raise RoundSuperseded
+
+
+def _list_noted(debate: Debate) -> list[str]:
+    """Return whose notes the mediator reads: those who were drawn, and whoever is against the proposal or vetoes it."""
+    drawn = draw_heard(debate.history)
+    opposed = [verdict.person for verdict in debate.list_verdicts() if verdict.is_against or verdict.vetoes]
+    seated = debate.config.proposal.participants
+    return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
+
+
+def _list_confided(debate: Debate, person: str) -> list[str]:
+    """Return a person's private exchange with the mediator: its questions, their answers, and their objections."""
+    confided = {said.id: said.text for said in debate.list_confided(person)}
+    lines = []
+    for asked in debate.questions.values():
+        if asked.person != person:
+            continue
+        reply = debate.replies.get(asked.id)
+        if reply is None:
+            answer = "(none yet)"
+        elif reply.words is None:
+            answer = "(declined)"
+        else:
+            answer = confided.pop(reply.words, "(see the debate)")
+        lines.append(f"You asked: {asked.text} {asked.sentence} Answer: {answer}")
+
+    lines += [f"Wrote to you: {text}" for text in confided.values()]
+    if person in list_own_vetoers(debate):
+        lines.append("Says that the standing proposal is not possible for them.")
+    return lines

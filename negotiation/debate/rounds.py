@@ -1,0 +1,131 @@
+"""One round of a debate: all that follows from the input since the last.
+
+changed twins check again -> a pass, if one is due -> count -> if it closes, checks on the latest limits
+"""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from itertools import compress
+
+from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_vetoed
+from negotiation.debate.mediator import Mediator
+from negotiation.debate.passes import Pass, announce, build_check_events
+from negotiation.debate.review import ask_for_check
+from negotiation.debate.schedule import find_next_pass, is_pass_due
+from negotiation.debate.state import Debate
+from negotiation.ending import Ending, find_close_reason
+from negotiation.journal import RoomJournal
+from negotiation.panel import MAX_RENEWALS, Panel
+from negotiation.turns import Chat, run_together
+from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
+from parley.rooms.config import CloseReason
+from parley.rooms.lessons import AgreementLesson
+from parley.rooms.proposals import Check, Draft
+from parley.rooms.results import Result
+
+
+@dataclass(frozen=True)
+class DebateRound:
+    """Decides the journal's current round.
+
+    Attributes:
+        members: The IDs of the people who have access to the room.
+        mediator: None if the server has lost its LLM. Every pass then fails.
+    """
+
+    journal: RoomJournal
+    twins: Panel
+    members: Collection[str]
+    chat: Chat
+    mediator: Mediator | None
+
+    @property
+    def _debate(self) -> Debate:
+        return Debate(self.journal.history)
+
+    async def decide(self) -> Ending:
+        """Bring the proposal and the twins' verdicts up to date, and count. Raises RoundSuperseded."""
+        debate = self._debate
+        present = self.twins.list_present(debate.config.veto_holders)
+        if not (is_pass_due(debate) or find_next_pass(debate)):  # A pass has everything checked anyway.
+            await self._check_again(filter(debate.needs_check, present))
+        await self._hold_passes()
+
+        for _ in range(MAX_RENEWALS):
+            if self._count().closed_by is None:
+                break
+            are_outdated = await run_together(map(self._is_outdated, present))
+            if not any(are_outdated):
+                break
+            await self._check_again(compress(present, are_outdated))
+            await self._hold_passes()
+        return self._count()
+
+    async def _hold_passes(self) -> None:
+        """Hold a pass if one is due, and another if somebody's hard limits have changed in the middle of it."""
+        while is_pass_due(self._debate):
+            config = self._debate.config
+            if self.mediator is None:
+                await self.journal.write(PassStarted(), PassEnded(outcome="failed"))
+                return
+
+            team = self.chat(self.twins.list_present(config.proposal.participants))
+            if await Pass(self.journal, self.twins, team, self.mediator).hold() != "done":
+                return
+
+    async def _check_again(self, people: Iterable[str]) -> None:
+        """Have these people's twins check the proposal again, and post a blocked one if nothing blocks it any more."""
+        debate = self._debate
+        if debate.checked is None:
+            return
+
+        async def ask(person: str) -> None:
+            check = await ask_for_check(debate, self.twins, person, Draft(proposal=debate.checked))
+            before = debate.get_verdict(person)
+            if check.verdict.llm_failure and before:  # No veto is lost to a timeout.
+                vetoes = dict.fromkeys((*before.vetoes, *check.verdict.vetoes))
+                check = Check(verdict=before.replace(vetoes=tuple(vetoes), llm_failure=check.verdict.llm_failure))
+            await self.journal.write(*build_check_events({person: check}))
+
+        await run_together(map(ask, people))
+
+        after = self._debate
+        if after.blocked and not is_vetoed(after):
+            verdicts = build_check_events(after.recall_checks())
+            post = MessageWritten(message=announce(after.blocked))
+            await self.journal.write(ProposalMade(proposal=after.blocked), *verdicts, post)
+
+    async def _is_outdated(self, person: str) -> bool:
+        """Return whether a twin's verdict may lack a hard limit. One that has failed makes the result provisional."""
+        debate = self._debate
+        verdict = debate.get_verdict(person)
+        if debate.proposal is None or (verdict and verdict.llm_failure):
+            return False
+        digest = await self.twins.try_call(person, lambda twin: twin.digest_limits())
+        return verdict is None or digest != verdict.limits_digest
+
+    def _count(self) -> Ending:
+        """Count the debate as it stands, and adopt its proposal if that closes the room."""
+        debate = self._debate
+        result = count_debate(debate, self.members)
+        closed_by = self._find_close_reason(debate, result)
+        if closed_by is None:
+            return Ending(result)
+
+        result = adopt(debate, result)
+        asked = debate.config.proposal
+        if result.winner is None:
+            return Ending(result, closed_by)
+
+        wording = result.winner.wording
+        present = self.twins.list_present(asked.participants)
+        agreed = [person for person in present if find_response(debate, person) == "agreed"]
+        lessons = [AgreementLesson(person, asked.room, asked.project, asked.question, wording) for person in agreed]
+        return Ending(result, closed_by, lessons)
+
+    def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
+        """Return why the room closes now, if it does. It never does by itself before a pass, or as a plan in review."""
+        reason = find_close_reason(debate.history, result, has_all_answers=is_agreed(debate, self.members))
+        if reason in ("twins", "answered") and (debate.config.is_under_review or find_next_pass(debate)):
+            return None
+        return reason

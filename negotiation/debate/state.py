@@ -1,0 +1,253 @@
+"""Where a debate stands, as a pure function of its room's events. Hidden words are as if they had not been written."""
+
+from collections import Counter
+from dataclasses import dataclass
+
+from negotiation.state import RoomHistory
+from parley.events.room import (
+    NoteExtended,
+    PassEnded,
+    PassOutcome,
+    PassStarted,
+    PersonAsked,
+    PositionWritten,
+    ProposalMade,
+    RoundStarted,
+    Submitted,
+    VerdictGiven,
+)
+from parley.journal import StoredEvent
+from parley.rooms.context_checks import find_broken_budget
+from parley.rooms.debate import Message, Source
+from parley.rooms.proposals import Check, PrivateQuestion, Proposal, Verdict
+from parley.rooms.submissions import (
+    Agreed,
+    BallotAccepted,
+    Confided,
+    IssuesReviewed,
+    Joined,
+    Left,
+    LimitAnswered,
+    Objected,
+    PlanSubmitted,
+    ProfileChanged,
+    QuestionAnswered,
+    Removed,
+    Reopened,
+    Submission,
+)
+
+type Answer = Agreed | Objected | BallotAccepted
+
+
+@dataclass(frozen=True)
+class _Known[Content]:
+    """What a twin gave when it knew of the submissions up to the stream version `as_of`."""
+
+    content: Content
+    as_of: int
+
+
+class Debate:
+    """A debate after the events that its room has read so far. Mappings are by person ID.
+
+    Attributes:
+        proposal: The one that people can agree to, if any.
+        blocked: One that no twin struck, but that is not possible for somebody. Only they may see its decision.
+        versions: The posted proposals, oldest first, and of those with one resolution only the last.
+        plan: The planner's latest text, if the room reviews a plan.
+        answers: Each person's latest answer, whichever proposal it was about.
+        questions: What the mediator has asked people, by question ID.
+        replies: People's answers to those, by question ID.
+        outcome: How the last pass ended. None until one has.
+        heard_version: The stream version at which that pass began.
+        has_news: A position or a comment has come since the mediator last proposed or asked people.
+        passes_caused: How many passes each person has caused.
+        turned: The stream version at which a twin, checking again, turned against the proposal.
+    """
+
+    def __init__(self, history: RoomHistory) -> None:
+        self.history = history
+        self.config = history.get_config()
+        self.proposal: Proposal | None = None
+        self.blocked: Proposal | None = None
+        self.versions: list[Proposal] = []
+        self.plan: PlanSubmitted | None = None
+        self.answers: dict[str, Answer] = {}
+        self.questions: dict[str, PrivateQuestion] = {}
+        self.replies: dict[str, QuestionAnswered] = {}
+        self.outcome: PassOutcome | None = None
+        self.heard_version = 0
+        self.has_news = False
+        self.passes_caused = Counter[str]()
+        self.turned: dict[str, int] = {}
+
+        self._running: StoredEvent[PassStarted] | None = None
+        self._input_version = 0
+        self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
+        self._edited = 0
+        self._positions: dict[str, int] = {}
+        self._verdicts: dict[str, _Known[Verdict]] = {}
+        self._extensions: list[_Known[NoteExtended]] = []
+        self._limit_answers: dict[str, LimitAnswered] = {}
+
+        hidden = history.conversation.list_hidden_versions()
+        for stored in history.events:
+            self._record(stored, is_hidden=stored.version in hidden)
+
+    @property
+    def checked(self) -> Proposal | None:
+        """The proposal that the verdicts are about."""
+        return self.proposal or self.blocked
+
+    def get_verdict(self, person: str) -> Verdict | None:
+        """Return a twin's verdict on the `checked` proposal, as its person has corrected it. None if there is none."""
+        if person not in self._verdicts:
+            return None
+        verdict = self._verdicts[person].content
+        return self.correct(verdict, self.checked) if self.checked else verdict
+
+    def list_verdicts(self) -> list[Verdict]:
+        """Return the verdicts of those whose vetoes count."""
+        return list(filter(None, map(self.get_verdict, self.config.veto_holders)))
+
+    def recall_checks(self) -> dict[str, Check]:
+        """Return the verdicts by person, each with the entries of the note that speak against the proposal."""
+        checks = {}
+        for verdict in self.list_verdicts():
+            cited = verdict.against if verdict.is_against else ()
+            entries = [source for source in self.get_note(verdict.person) if source.id in cited]
+            checks[verdict.person] = Check(verdict=verdict, entries=tuple(entries))
+        return checks
+
+    def correct(self, verdict: Verdict, proposal: Proposal) -> Verdict:
+        """Return a verdict after its person's answers to whether that very proposal is possible for them."""
+        for answer in self._limit_answers.values():
+            if (answer.person, answer.proposal) != (verdict.person, proposal.resolution.id):
+                continue
+            settled = [breach for breach in (*verdict.vetoes, *verdict.doubts) if breach.evidence_id in answer.limits]
+            vetoes = [breach for breach in verdict.vetoes if breach not in settled]
+            doubts = [breach for breach in verdict.doubts if breach not in settled]
+            verdict = verdict.replace(vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
+        return verdict
+
+    def needs_check(self, person: str) -> bool:
+        """Return whether a twin has yet to check the proposal with all that it knows."""
+        known = self._verdicts.get(person)
+        if known is None or known.content.llm_failure:
+            return True
+        return not self._is_current(person, known.as_of)
+
+    def needs_position(self, person: str) -> bool:
+        """Return whether a twin has no position and note that still hold."""
+        as_of = self._positions.get(person, -1)
+        if as_of < self._edited or not self._is_current(person, as_of):
+            return True
+        opening = self.history.conversation.openings[person]
+        return opening.is_absent or opening.importing or bool(opening.llm_failure) or self.has_outdated_note(person)
+
+    def has_outdated_note(self, person: str) -> bool:
+        """Return whether a twin has checked the proposal with other hard limits than the mediator was told of."""
+        known = self._verdicts.get(person)
+        if known is None or known.content.llm_failure or self.config.is_plan:
+            return False
+        if known.as_of < self._positions.get(person, -1):
+            return False
+        opening = self.history.conversation.openings.get(person)
+        return known.content.limits_digest != (opening.limits_digest if opening else "")
+
+    def get_note(self, person: str) -> list[Source]:
+        """Return what a twin has told the mediator: its note, and what it has added since its profile last changed."""
+        entries = {source.id: source for source in self.history.conversation.get_note(person)}
+        for known in self._extensions:
+            if known.content.person == person and self._is_current(person, known.as_of):
+                entries |= {source.id: source for source in known.content.entries}
+        return list(entries.values())
+
+    def list_confided(self, person: str) -> list[Confided]:
+        """Return what a person has written to the mediator alone, oldest first."""
+        confided = self.history.conversation.confidences
+        return [said.content for said in confided if said.person == person and said.hidden_at is None]
+
+    def list_open_questions(self) -> list[PrivateQuestion]:
+        """Return the mediator's questions that participants have yet to answer."""
+        seated = self.config.proposal.participants
+        return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
+
+    def find_broken_budget(self, proposal: Proposal) -> str:
+        """Return in words a budget of the project that a proposal's costs exceed, or "" if there is none."""
+        shared = [cost.to_candidate() for cost in proposal.resolution.facts.costs if not cost.people]
+        return find_broken_budget(self.config.proposal, shared)
+
+    def _is_current(self, person: str, as_of: int) -> bool:
+        return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))
+
+    def _record(self, stored: StoredEvent, *, is_hidden: bool) -> None:
+        """Advance by the next event of the room's stream."""
+        match stored.event:
+            case Submitted(submission=submission):
+                self._record_submission(submission, stored.version)
+            case RoundStarted(input_version=version):
+                self._input_version = version
+                self._running = None  # An interrupted pass counts for nothing, and begins anew.
+            case PassStarted():
+                self._running = stored.narrow(PassStarted)
+            case PassEnded(outcome=outcome) if self._running:
+                self.outcome = outcome
+                self.heard_version = self._running.version
+                self.passes_caused.update(self._running.event.caused_by if outcome != "unavailable" else ())
+                self._running = None
+            case PositionWritten(opening=opening):
+                self._positions[opening.person] = -1 if is_hidden else self._input_version
+                self.has_news = self.has_news or opening.position is not None
+            case NoteExtended() as extension if not is_hidden:
+                self._extensions.append(_Known(extension, self._input_version))
+            case ProposalMade() as made:
+                self._record_proposal(None if is_hidden else made.proposal, is_blocked=made.is_blocked)
+            case VerdictGiven(verdict=verdict):
+                self._record_verdict(verdict, stored.version)
+            case PersonAsked(question=question) if question and not is_hidden:
+                self.questions[question.id] = question
+
+    def _record_proposal(self, proposal: Proposal | None, *, is_blocked: bool) -> None:
+        """Put a proposal, or none, in the place of the last one."""
+        self.proposal = None if is_blocked else proposal
+        self.blocked = proposal if is_blocked else None
+        self._verdicts = {}
+        self.has_news = False
+        if self.proposal:
+            if self.versions and self.versions[-1].resolution.id == self.proposal.resolution.id:
+                self.versions.pop()
+            self.versions.append(self.proposal)
+
+    def _record_verdict(self, verdict: Verdict, version: int) -> None:
+        """Take in a verdict, and note if its twin has turned against the proposal between two passes."""
+        before = self._verdicts.get(verdict.person)
+        has_turned = verdict.is_against and not (before and before.content.is_against)
+        has_new_veto = bool(verdict.vetoes) and not (before and before.content.vetoes)
+        if (has_turned or has_new_veto) and not self._running:
+            self.turned[verdict.person] = version
+        self._verdicts[verdict.person] = _Known(verdict, self._input_version)
+
+    def _record_submission(self, submission: Submission, version: int) -> None:
+        """Take in a person's answer, or note what makes a twin's work out of date."""
+        match submission:
+            case Agreed() | Objected() | BallotAccepted(is_delegated=True):
+                self.answers[submission.person] = submission
+            case Message():
+                self.has_news = True
+            case QuestionAnswered():
+                self.replies[submission.question] = submission
+            case LimitAnswered():
+                self._limit_answers[submission.question] = submission
+            case PlanSubmitted():
+                self.plan = submission
+            case ProfileChanged(person=person) | Joined(person=person):
+                self._changed[person] = version
+            case Reopened():  # A closed room is not told of changed profiles.
+                self._changed[None] = version
+            case IssuesReviewed():
+                self._edited = version
+            case Left(person=person) | Removed(person=person, discards_vetoes=True):
+                self.answers.pop(person, None)
+                self._positions.pop(person, None)

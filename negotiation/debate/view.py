@@ -1,0 +1,244 @@
+"""What one reader may see of a debate, and its record. A verdict or a private question is for its person alone."""
+
+from collections.abc import Iterator
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from negotiation.debate.count import count_debate, find_response, is_vetoed, list_answered
+from negotiation.debate.passes import announce
+from negotiation.debate.schedule import find_next_pass, is_pass_due
+from negotiation.debate.state import Debate
+from negotiation.reader import Reader
+from parley.rooms.proposals import LimitKind, Proposal, Verdict, split_lines
+from parley.rooms.public import DecisionRecord
+from parley.rooms.public_debate import ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
+from parley.rooms.results import Result
+from parley.rooms.submissions import Agreed, Objected
+
+_UNDECIDED = {
+    "all_vetoed": "No proposal was possible for everybody.",
+    "none_acceptable": "No more were for the proposal than against it.",
+    "no_opinion": "Nobody was known to be for the proposal.",
+    "no_candidates": "No proposal passed the twins' check.",
+    "incomplete": "The mediator could not write a proposal.",
+    "failed": "The room stopped after an error.",
+}
+_PROVISIONAL = {
+    "limit": "somebody has yet to confirm that it is possible for them",
+    "unread": "a twin has not read all of its person's text",
+    "absent": "a twin could not check it",
+}
+
+
+class DebateView:
+    """A debate as `reader` may see it. Times are in their `timezone`, which is by default the room's."""
+
+    def __init__(self, debate: Debate, reader: Reader, timezone: str | None = None) -> None:
+        self._debate = debate
+        self._history = debate.history
+        self._question = debate.config.proposal
+        self._reader = reader
+        self._zone = ZoneInfo(timezone or self._question.timezone)
+        self._closing = self._history.current.result if self._history.status == "closed" else None
+        self._result = self._closing or count_debate(debate, self._question.participants)
+        self._proposal = self._find_shown()
+
+    def _find_shown(self) -> Proposal | None:
+        """Return the proposal for those who take part. Of an adopted one, all may read what is decided, for good."""
+        if self._reader.is_guest and not self._question.admits_guests:
+            return None
+        posted = self._debate.proposal if self._reader.insider and not self._history.is_cancelled else None
+        adopted = self._closing.resolution if self._closing else None
+        if adopted and not (posted and posted.resolution.id == adopted.id):
+            return Proposal(resolution=adopted)
+        return posted
+
+    def build_state(self) -> PublicDebate:
+        """Return the proposal, how it stands, and the reader's own part."""
+        debate = self._debate
+        seated = self._question.participants
+        agreed = [person for person in seated if find_response(debate, person) == "agreed"]
+        is_planner = debate.config.is_plan and self._reader.insider
+        return PublicDebate(
+            proposal=self._publish(self._proposal) if self._proposal else None,
+            notice=self._write_notice(),
+            has_failed=self._has_failed(),
+            is_under_review=debate.config.is_under_review,
+            impossible=tuple(self._list_impossible_lines()) if is_planner else (),
+            agreed=tuple(agreed) if self._reader.insider else (),
+            you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
+        )
+
+    def complete_record(self, blank: DecisionRecord) -> DecisionRecord:
+        """Return a record that has only its title and byline with the proposal's text, and code's one line."""
+        if self._proposal is None:
+            return blank.replace(headline=self._write_notice())
+
+        resolution = self._proposal.resolution
+        text = f"{resolution.decision}\n\n{self._proposal.explanation}".strip()
+        record = blank.replace(headline=resolution.headline, text=text, written_by=self._name_author())
+        if self._closing and self._closing.winner is None:
+            record = record.replace(headline=self._write_notice(), text=f"**{resolution.headline}**\n\n{text}")
+            return record.replace(count=self._describe_turnout())
+        return record.replace(count=f"{self._write_notice()} {self._describe_turnout()}".strip())
+
+    def describe_for_reader(self) -> list[str]:
+        """Return the facts that ask something of the reader: their hours, costs and tasks."""
+        if self._proposal is None or self._reader.person not in self._question.participants:
+            return []
+        own = self._proposal.resolution.facts.select(self._reader.person).replace(dishes=())
+        return own.describe(self._question.get_name, self._zone)
+
+    def _name_author(self) -> Literal["mediator", "planner"]:
+        return "planner" if self._debate.config.is_plan else "mediator"
+
+    def _publish(self, proposal: Proposal) -> ShownProposal:
+        """Convert a proposal, and mark what has changed in it."""
+        resolution = proposal.resolution
+        earlier = self._find_earlier(proposal)
+        lines = self._list_lines(proposal)
+        before = self._list_lines(earlier) if earlier else lines
+        return ShownProposal(
+            id=resolution.id,
+            version=max(1, len(self._debate.versions)),
+            author=self._name_author(),
+            headline=resolution.headline,
+            decision=resolution.decision,
+            explanation=proposal.explanation,
+            facts=resolution.facts,
+            fact_lines=tuple(resolution.facts.describe(self._question.get_name, self._zone)),
+            picks=proposal.picks,
+            replaces=() if self._reader.is_guest else proposal.replaces,
+            added=tuple(line for line in lines if line not in before),
+            removed=tuple(line for line in before if line not in lines),
+            is_vetoed=self._result.outcome == "all_vetoed",
+            is_provisional=bool(self._result.pending),
+        )
+
+    def _list_lines(self, proposal: Proposal) -> list[str]:
+        """Return the lines that an agreement names, as the reader is shown them."""
+        resolution = proposal.resolution
+        facts = resolution.facts.describe(self._question.get_name, self._zone)
+        return [resolution.headline, *split_lines(resolution.decision), *facts]
+
+    def _find_earlier(self, proposal: Proposal) -> Proposal | None:
+        """Return the version to compare with: the one that the reader last answered, or else the one before."""
+        if not self._reader.insider:
+            return None
+        earlier = [version for version in self._debate.versions if version.resolution.id != proposal.resolution.id]
+        match self._debate.answers.get(self._reader.person or ""):
+            case Agreed(proposal=id) | Objected(proposal=id):
+                earlier = [version for version in earlier if version.resolution.id == id] or earlier
+        return earlier[-1] if earlier else None
+
+    def _has_failed(self) -> bool:
+        """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
+        debate = self._debate
+        if self._history.status != "open" or is_pass_due(debate) or find_next_pass(debate):
+            return False
+        return debate.outcome == "failed" or (debate.outcome == "done" and debate.proposal is None)
+
+    def _write_notice(self) -> str:
+        """Return code's sentence on why there is no decision or no firm one, or "" if there is nothing to say."""
+        debate = self._debate
+        if self._history.status == "draft":
+            return "This is a draft. Nobody has been asked yet."
+        if self._history.is_cancelled:
+            return "The room was cancelled."
+        if self._closing:
+            return describe_firmness(self._closing) or ("" if self._proposal else "The room has decided.")
+
+        if self._history.waiting_for == "llm":
+            return "The LLM is not available. The debate goes on when it is back."
+        if self._has_failed():
+            return _UNDECIDED["incomplete" if debate.outcome == "failed" else self._result.outcome]
+        if debate.outcome == "awaits_text":
+            return "A twin is still reading. The debate goes on when it has finished."
+        if debate.proposal is None:
+            return "No proposal is ready yet."
+        if self._proposal is None:
+            return "There is a proposal, which those who take part can read."
+        if is_vetoed(debate):
+            return "This is not possible for somebody."
+        return _describe_pending(self._result)
+
+    def _describe_turnout(self) -> str:
+        """Return how many have answered in person and, once the room has closed, for how many a twin stood in."""
+        counted = self._history.get_config(self._history.current if self._closing else None)
+        total = len(counted.proposal.participants)
+        answered = len(list_answered(self._debate))
+        if self._closing and self._closing.turnout:
+            answered = self._closing.turnout.answered
+        if self._closing is None:
+            return f"{answered} of {total} have answered in person." if self._debate.config.wait_for_people else ""
+        if not answered:
+            return f"Nobody answered in person: AI twins stood in for all {total}."
+        if answered >= total:
+            return f"{answered} of {answered} answered in person."
+        return f"{answered} of {total} answered in person, and AI twins stood in for {total - answered}."
+
+    def _list_impossible_lines(self) -> Iterator[ImpossibleLine]:
+        """Yield the lines of a plan that break a limit or may, once for each kind and in an order that names nobody."""
+        if self._proposal is None:
+            return
+        lines = dict(enumerate(self._proposal.resolution.list_lines(self._question), 1))
+        is_certain: dict[tuple[int, LimitKind], bool] = {}
+        for verdict in self._debate.list_verdicts():
+            for breach in (*verdict.vetoes, *verdict.doubts):
+                for number in lines.keys() & breach.lines or [1]:
+                    key = (number, breach.kind)
+                    is_certain[key] = is_certain.get(key, False) or breach in verdict.vetoes
+
+        for (number, kind), certain in sorted(is_certain.items()):
+            yield ImpossibleLine(number=number, text=lines[number], kind=kind, is_certain=certain)
+        if budget := self._debate.find_broken_budget(self._proposal):
+            yield ImpossibleLine(number=1, text=budget, kind="money", is_certain=True)
+
+    def _build_own_answer(self, person: str) -> OwnAnswer:
+        """Return a participant's answer, their twin's verdict, and what they are asked."""
+        debate = self._debate
+        response = find_response(debate, person)
+        verdict = debate.get_verdict(person) or Verdict(person=person)
+        if debate.proposal is None:  # Of a text that was never posted, they learn only which limit stood in its way.
+            verdict = Verdict(person=person, vetoes=verdict.vetoes)
+
+        evidence = [breach.evidence_id for breach in verdict.vetoes]
+        evidence += verdict.against if verdict.is_against else ()
+        post = announce(debate.proposal).id if debate.proposal else None
+        said = [message for message in self._history.conversation.list_messages() if message.person == person]
+        objections = [message.text for message in said if message.kind == "objection" and message.replies_to == post]
+        questions = [asked for asked in self._result.questions if asked.person == person]
+        return OwnAnswer(
+            response=response,
+            is_asked_again=bool(debate.proposal) and response == "none" and person in debate.answers,
+            twin=_name_view(verdict),
+            evidence=tuple(dict.fromkeys(evidence)),
+            objection=objections[-1] if objections else "",
+            questions=tuple(asked.place_in(self._question.room, debate.config.short_title) for asked in questions),
+        )
+
+
+def describe_firmness(closing: Result) -> str:
+    """Return code's sentence on a closing that is no firm decision, or "" for one that is."""
+    if closing.outcome == "cancelled":
+        return "The room was cancelled."
+    if closing.winner is None:
+        return f"Nothing was decided. {_UNDECIDED.get(closing.outcome, '')}".strip()
+    best_guess = "Best guess: the views of some are not known." if closing.is_best_guess else ""
+    return f"{_describe_pending(closing)} {best_guess}".strip()
+
+
+def _describe_pending(result: Result) -> str:
+    """Return why a result is provisional, without saying for whom, or "" if it is not."""
+    causes = [text for kind, text in _PROVISIONAL.items() if any(check.kind == kind for check in result.pending)]
+    return f"Provisional: {', and '.join(causes)}." if causes else ""
+
+
+def _name_view(verdict: Verdict) -> TwinView:
+    if verdict.vetoes:
+        return "impossible"
+    if verdict.rating is None:
+        return "unknown"
+    if verdict.is_against:
+        return "against"
+    return "for" if verdict.is_for else "neutral"

@@ -1,0 +1,72 @@
+"""A room's record and headline, whether it is a debate or a poll."""
+
+from dataclasses import replace
+from string import digits
+from zoneinfo import ZoneInfo
+
+from negotiation.debate.state import Debate
+from negotiation.debate.view import DebateView, describe_firmness
+from negotiation.reader import Reader
+from negotiation.record import complete_record, state_poll_result
+from negotiation.state import RoomHistory
+from parley.rooms.public import DecisionRecord
+from parley.rooms.results import Result
+
+_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
+
+
+def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
+    """Return the record of a room in any state. It is meant to be passed on, so it lacks the reader's own part."""
+    config = history.get_config()
+    blank = DecisionRecord(
+        title=config.short_title,
+        question=config.proposal.question,
+        status=history.status,
+        byline=_write_byline(history),
+        headline="",
+    )
+    if config.has_debate:
+        return DebateView(Debate(history), replace(reader, person=None)).complete_record(blank)
+    return complete_record(history, reader, blank)
+
+
+def state_result(history: RoomHistory, result: Result) -> str:
+    """Return the headline of a closing. It may be kept for good, as it has no words that anybody can withdraw."""
+    if result.resolution:
+        return f"{result.resolution.headline} {describe_firmness(result)}".strip()
+    return describe_firmness(result) if history.get_config().has_debate else state_poll_result(history, result)
+
+
+def format_markdown(record: DecisionRecord) -> str:
+    """Return a record as CommonMark. Only the `text` of a debate is Markdown itself: all else is escaped."""
+    blocks = [f"# {_escape(record.title)}"]
+    if record.question != record.title:
+        blocks.append(_escape(record.question))
+    blocks += [_escape(record.byline), f"**{_escape(record.headline)}**"]
+    if record.text:
+        blocks.append(record.text)
+    for section in record.sections:
+        blocks += [f"## {_escape(section.title)}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
+    return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
+
+
+def _write_byline(history: RoomHistory) -> str:
+    """Return the line with the day on which the room was asked or closed, and its participants."""
+    closing = history.current.result_event if history.status == "closed" else None
+    config = history.get_config(history.current if closing else None)
+    proposal = config.proposal
+    at = closing.occurred_at if closing else proposal.asked_at
+    day = at.astimezone(ZoneInfo(proposal.timezone))
+    names = config.format_names(proposal.participants or ["none"])
+    return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
+
+
+def _escape(text: str) -> str:
+    """Put text on one line, and disarm its inline markup and any list marker at its start."""
+    line = " ".join(text.split())
+    line = "".join(char for char in line if char >= " ").translate(_ESCAPES)  # a terminal would obey control characters
+
+    rest = line.lstrip(digits)
+    if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
+        return f"{line.removesuffix(rest)}\\{rest}"
+    return line

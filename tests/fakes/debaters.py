@@ -1,0 +1,216 @@
+"""A scripted mediator and scripted twins, and a harness that holds debates between them in memory."""
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+
+from negotiation.commands import Command
+from negotiation.debate.mediator import Briefing, Move, TwinQuestion
+from negotiation.debate.schedule import PAUSE
+from negotiation.journal import RoomJournal
+from negotiation.reader import Reader
+from negotiation.reopening import Role
+from negotiation.room import Room
+from negotiation.rooms import Rooms
+from negotiation.view import RoomState
+from parley.errors import LlmError, LlmFailure, VoteError
+from parley.options import Candidate
+from parley.rooms.ballots import Ballot, IssueRatings, Rating
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.facts import Facts
+from parley.rooms.proposals import Breach, Check, Draft, Proposal, Resolution, Verdict
+from parley.rooms.public_debate import PublicDebate
+from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import PlanSubmitted
+from parley.schedule import Interval
+from tests.fakes.room_people import RoomHarness, issue, make_config
+
+
+def make_proposal(headline: str, decision: str = "", explanation: str = "", facts: Facts | None = None) -> Proposal:
+    resolution = Resolution(headline=headline, decision=decision or f"- {headline}", facts=facts or Facts())
+    return Proposal(resolution=resolution.identify(), explanation=explanation)
+
+
+@dataclass
+class ScriptedMediator:
+    """Makes its `moves` in order, and then repeats the last. A proposal stands for a move with only that."""
+
+    moves: list[Move | Proposal | LlmError]
+    asks: Sequence[TwinQuestion] = ()
+    facts: Facts = field(default_factory=Facts)
+    while_writing: Callable[[], Awaitable[object]] | None = None  # happens once
+    briefings: list[Briefing] = field(default_factory=list[Briefing])
+    seen_openly: list[RoomQuestion] = field(default_factory=list[RoomQuestion])
+
+    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
+        self.seen_openly.append(question)
+        return self.asks
+
+    async def propose(self, briefing: Briefing) -> Move:
+        self.briefings.append(briefing)
+        if happening := self.while_writing:
+            self.while_writing = None
+            await happening()
+        move = self.moves.pop(0) if len(self.moves) > 1 else self.moves[0]
+        if isinstance(move, LlmError):
+            raise move
+        return Move(move) if isinstance(move, Proposal) else move
+
+    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
+        return self.facts
+
+
+@dataclass
+class Debater:
+    """A twin that judges a proposal by the words in its resolution. It rates 4 unless it `rates` one of them."""
+
+    person: str
+    says: str = ""
+    note: str = ""
+    knows: str = ""  # its answer to any question, open or private
+    rates: Mapping[str, float | None] = field(default_factory=dict[str, float | None])
+    objects: str = ""  # an open entry against what it rates below 2
+    confides: str = ""  # a confidential one
+    limits: tuple[str, ...] = ()  # it vetoes a line with one of these words
+    doubts: tuple[str, ...] = ()
+    strikes: str = ""
+    busy: Sequence[Interval] = ()
+    llm_failure: LlmFailure | None = None  # of its checks
+    is_absent: bool = False
+    is_reading: bool = False
+    asked: list[str] = field(default_factory=list[str])
+    heard: list[str] = field(default_factory=list[str])
+
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
+        self._enter("position")
+        note = [Source(id=f"{self.person}-note", text=self.note)] if self.note else []
+        note += [Source(id=f"no-{word}", text=f"Cannot have any {word}") for word in self.limits]
+        return Opening(
+            person=self.person,
+            mode="speak_for_me",
+            position=self._say(self.says, "view"),
+            note=tuple(note),
+            importing=self.is_reading,
+            limits_digest=await self.digest_limits(),
+        )
+
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        self._enter("answer")
+        self.heard = [message.text for message in question.messages]
+        answer = self._say(self.knows, "fact")
+        return [answer.replace(replies_to=asked[0].id)] if answer else []
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        self._enter("private answer")
+        return [Source(id=f"{self.person}-fact", text=self.knows, is_open=True)] if self.knows else []
+
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        self._enter("check")
+        lines = draft.proposal.resolution.list_lines(question) if draft.proposal else []
+        rating = next((score for word, score in self.rates.items() if word in " ".join(lines)), 4.0)
+        verdict = Verdict(
+            person=self.person,
+            rating=rating,
+            vetoes=_find_breaches(self.limits, lines),
+            doubts=_find_breaches(self.doubts, lines),
+            limits_digest=await self.digest_limits(),
+            booking_version=0,
+            llm_failure=self.llm_failure,
+        )
+        entries = [
+            Source(id=f"{self.person}-objection", text=self.objects, is_open=True),
+            Source(id=f"{self.person}-secret", text=self.confides),
+        ]
+        against = [entry for entry in entries if entry.text and verdict.is_against]
+        numbered = enumerate(draft.list_lines(question), 1)
+        struck = [number for number, line in numbered if self.strikes and self.strikes in line]
+        return Check(verdict=verdict.replace(against=[entry.id for entry in against]), struck=struck, entries=against)
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        self._enter("objection")
+        return self._say(self.objects, "objection")
+
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+        return None
+
+    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+        return list(self.busy)
+
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+        return {}
+
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        self._enter("ballot")
+        ratings = []
+        for listed in proposal.issues:
+            scores = {part.id: self.rates.get(part.label) or 4.0 for part in listed.candidates}
+            rated = tuple(Rating(option=id, score=score, confidence=0.9) for id, score in scores.items())
+            ratings.append(IssueRatings(issue=listed.name, ratings=rated))
+        return Ballot(person=self.person, ratings=tuple(ratings), limits_version=await self.digest_limits())
+
+    async def digest_limits(self) -> str:
+        return ",".join(self.limits)
+
+    def _say(self, text: str, entry: str) -> Message | None:
+        ids = (f"{self.person}-{entry}",)
+        return Message(id="", person=self.person, text=text, sources=ids, used=ids) if text else None
+
+    def _enter(self, step: str) -> None:
+        self.asked.append(step)
+        if self.is_absent:
+            raise VoteError("the twin is not there")
+
+
+def _find_breaches(words: Sequence[str], lines: Sequence[str]) -> list[Breach]:
+    breaches = []
+    for word in words:
+        if numbers := [number for number, line in enumerate(lines, 1) if word in line]:
+            breaches.append(Breach(evidence_id=f"no-{word}", kind="food", lines=tuple(numbers)))
+    return breaches
+
+
+class DebateHarness(RoomHarness):
+    """A debate on "pizza or sushi" that waits for people, in an AutoGen team. `request` overrides that."""
+
+    def __init__(self, mediator: ScriptedMediator, *twins: Debater, **request: object) -> None:
+        defaults = {"issues": [issue("dinner", "pizza", "sushi")], "wait_for_people": True, "mode": "debate"}
+        super().__init__(make_config([twin.person for twin in twins], defaults | request, model="scripted"))
+        self.mediator = mediator
+        self.twins = {twin.person: twin for twin in twins}
+
+    @property
+    def rooms(self) -> Rooms:
+        return Rooms(self.journal, self.clock)
+
+    async def open_plan(self, title: str, text: str) -> PublicDebate:
+        self.config = self.config.replace(is_plan=True, wait_for_people=False)
+        await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text))
+        return await self.run()
+
+    async def run(self, reader: str | None = None) -> PublicDebate:
+        """Let the room do all that is due, and return its debate as a participant, or else its opener, sees it."""
+        journal = RoomJournal("r1", self.journal, self.leases, self.clock, "test")
+        await Room(self.config, self.twins, journal, mediator=self.mediator).run()
+        return await self.read(reader)
+
+    async def send(self, command: Command, reopen_as: Role | None = None) -> PublicDebate:
+        await self.rooms.submit("r1", command, reopen_as=reopen_as)
+        return await self.run()
+
+    async def pause(self) -> PublicDebate:
+        """Let the pause after somebody's words go by."""
+        self.advance(seconds=PAUSE.total_seconds() + 1)
+        return await self.run()
+
+    async def show(self, reader: str | None = None) -> RoomState:
+        return (await self.rooms.view("r1", Reader(reader, insider=True))).build_state()
+
+    async def read(self, reader: str | None = None) -> PublicDebate:
+        debate = (await self.show(reader)).debate
+        assert debate is not None
+        return debate
+
+    async def list_said(self) -> list[str]:
+        return [message.describe() for message in (await self.show()).conversation]

@@ -1,0 +1,392 @@
+"""The steps of a pass, between a scripted mediator and scripted twins."""
+
+from datetime import timedelta
+
+import pytest
+
+from negotiation.commands import AnswerQuestion, PostComment, SwitchMode
+from negotiation.debate.commands import Agree, RequestPass
+from negotiation.debate.mediator import Move, TwinQuestion
+from parley.errors import LlmUnavailable, LlmUnusable, RequestError
+from parley.rooms.debate import Withdrawal
+from parley.rooms.facts import Facts, Meeting
+from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, ProfileChanged
+from parley.schedule import Interval
+from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
+from tests.fakes.room_people import OPENED_AT
+
+PIZZA = make_proposal("We have pizza.")
+SUSHI = make_proposal("We have sushi.")
+BEES = PrivateQuestion(id="q1", person="ana", text="May I tell them? Ben knows a site.", sentence="I keep bees.")
+
+
+async def test_an_open_question_is_answered_in_public_and_reaches_the_mediator():
+    mediator = ScriptedMediator([PIZZA], asks=[TwinQuestion("Who has an oven?", ["ben"])])
+    ana = Debater("ana", says="I like pizza.", note="Nothing above ten euros", knows="I have none.")
+    ben = Debater("ben", says="I like sushi.", knows="I have a wood oven.")
+    room = DebateHarness(mediator, ana, ben)
+    await room.run()
+
+    assert await room.list_said() == [
+        "Ana's twin: I like pizza.",
+        "Ben's twin: I like sushi.",
+        "The mediator: To Ben: Who has an oven?",
+        "Ben's twin: I have a wood oven.",
+        "The mediator: We have pizza.",
+    ]
+    assert sorted(ben.heard) == ["I like pizza.", "I like sushi.", "To Ben: Who has an oven?"]
+    assert "ten euros" not in repr(mediator.seen_openly)
+    [briefing] = mediator.briefings
+    assert briefing.question.messages[-1].text == "I have a wood oven."
+    assert [source.text for source in briefing.notes["ana"]] == ["Nothing above ten euros"]
+    assert ana.asked == ["position", "ballot", "check"]
+
+
+async def test_ballots_on_listed_options_are_only_advice():
+    mediator = ScriptedMediator([make_proposal("We have both.")])
+    room = DebateHarness(mediator, Debater("ana", rates={"pizza": 5}), Debater("ben"), wait_for_people=False)
+    await room.run()
+
+    assert mediator.briefings[0].advice.options == {"pizza": "rated about 4.5 of 5", "sushi": "rated about 4 of 5"}
+    state = await room.show()
+    assert (state.status, state.winner) == ("closed", "We have both.")
+    assert state.record.count == "Nobody answered in person: AI twins stood in for all 2."
+
+
+async def test_a_private_question_to_twins_is_stored_nowhere():
+    mediator = ScriptedMediator([Move(to_twins=[TwinQuestion("Who knows a site for hives?")]), PIZZA])
+    room = DebateHarness(mediator, Debater("ana"), Debater("ben", knows="The orchard has a free corner."))
+    await room.run()
+
+    assert [source.text for source in mediator.briefings[1].notes["ben"]] == ["The orchard has a free corner."]
+    assert not mediator.briefings[1].may_ask_twins
+    assert "hives" not in repr(await room.events())
+
+
+async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
+    mediator = ScriptedMediator([SUSHI, PIZZA])
+    room = DebateHarness(mediator, Debater("ana", rates={"sushi": 1}, objects="I dislike raw fish."), Debater("ben"))
+    debate = await room.run()
+
+    said = ["The mediator: We have sushi.", "Ana's twin: I dislike raw fish.", "The mediator: We have pizza."]
+    assert await room.list_said() == said
+    assert debate.proposal
+    assert debate.proposal.version == 2
+    assert (debate.proposal.removed[0], debate.proposal.added[0]) == ("We have sushi.", "We have pizza.")
+
+
+async def test_a_twin_objects_once_to_a_decision_that_is_kept():
+    kept = SUSHI.replace(explanation="Ana disagrees.")
+    ana = Debater("ana", rates={"sushi": 1}, objects="I dislike raw fish.")
+    room = DebateHarness(ScriptedMediator([SUSHI, kept]), ana, Debater("ben"), rounds=4)
+    debate = await room.run("ana")
+
+    assert len(room.mediator.briefings) == 2
+    assert debate.proposal
+    assert (debate.proposal.version, debate.proposal.explanation) == (1, "Ana disagrees.")
+    assert debate.you
+    assert (debate.you.twin, debate.you.objection) == ("against", "I dislike raw fish.")
+
+
+async def test_a_confidential_reason_is_silent_and_joins_the_note():
+    mediator = ScriptedMediator([SUSHI, PIZZA])
+    room = DebateHarness(mediator, Debater("ana", rates={"sushi": 0}, confides="No raw food"), Debater("ben"))
+    await room.run()
+
+    assert [source.text for source in mediator.briefings[1].notes["ana"]] == ["No raw food"]
+    assert "raw food" not in (await room.show("ben")).model_dump_json()
+    assert not any(line.startswith("Ana") for line in await room.list_said())
+
+
+async def test_an_impossible_text_is_revised_unseen():
+    mediator = ScriptedMediator([SUSHI, PIZZA])
+    room = DebateHarness(mediator, Debater("ana", limits=("sushi",)), Debater("ben"))
+    await room.run()
+
+    setback = mediator.briefings[1].setback
+    assert setback
+    assert setback.broken == ["Cannot have any sushi"]
+    assert "We have sushi" not in repr(await room.events())
+
+
+async def test_struck_and_copied_lines_are_removed_with_their_empty_heading():
+    explanation = (
+        "### Reasons\n- It is near.\n- Somebody cannot spend more than ten euros now.\n### Dissent\n- Ben hates it."
+    )
+    ana = Debater("ana", note="I cannot spend more than ten euros")
+    mediator = ScriptedMediator([PIZZA.replace(explanation=explanation)])
+    debate = await DebateHarness(mediator, ana, Debater("ben", strikes="hates")).run()
+
+    assert debate.proposal
+    assert debate.proposal.explanation == "### Reasons\n- It is near."
+
+
+async def test_a_struck_decision_is_shown_to_nobody():
+    room = DebateHarness(ScriptedMediator([SUSHI]), Debater("ana", limits=("sushi",)), Debater("ben", strikes="sushi"))
+    debate = await room.run("ana")
+
+    assert debate.has_failed
+    assert debate.you
+    assert (debate.you.evidence, debate.you.questions) == (("no-sushi",), ())
+    assert "We have sushi" not in repr(await room.events())
+
+
+async def test_only_whoever_blocks_a_proposal_sees_it_and_may_lift_the_veto():
+    room = DebateHarness(ScriptedMediator([SUSHI]), Debater("ana", limits=("sushi",)), Debater("ben"))
+    debate = await room.run("ana")
+
+    assert (debate.proposal, debate.notice) == (None, "No proposal was possible for everybody.")
+    assert "We have sushi" not in (await room.show("ben")).model_dump_json()
+    assert debate.you
+    [question] = debate.you.questions
+    assert "We have sushi." in question.text
+
+    debate = await room.send(AnswerQuestion("ana", question.id.partition(":")[2], "yes"))
+    assert debate.proposal
+    assert not debate.proposal.is_vetoed
+
+
+async def test_a_text_that_a_confiding_twin_could_not_check_is_not_shown():
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", note="Cheap", llm_failure="failed"), Debater("ben"))
+    debate = await room.run()
+
+    assert (debate.proposal, debate.has_failed) == (None, True)
+
+
+async def test_an_absent_twin_makes_the_decision_provisional():
+    room = DebateHarness(
+        ScriptedMediator([PIZZA]), Debater("ana", is_absent=True), Debater("ben"), wait_for_people=False
+    )
+    await room.run()
+
+    assert (await room.show()).record.count.startswith("Provisional: a twin could not check it. Best guess")
+
+
+async def test_a_permission_posts_the_sentence_and_the_mediator_then_proposes():
+    room = DebateHarness(ScriptedMediator([Move(to_people=[BEES]), PIZZA]), Debater("ana"), Debater("ben"))
+    debate = await room.run("ben")
+
+    assert (debate.notice, debate.has_failed) == ("No proposal is ready yet.", False)
+    assert "bees" not in (await room.show("ben")).model_dump_json()
+
+    await room.send(AnswerQuestion("ana", "q1", "Tell them"))
+    await room.pause()
+    assert await room.list_said() == ["Ana: I keep bees.", "The mediator: We have pizza."]
+
+
+async def test_an_answer_in_words_is_confidential_and_a_refused_question_is_not_repeated():
+    other = PrivateQuestion(id="q2", person="ben", text="Could you drive?")
+    mediator = ScriptedMediator([Move(PIZZA, [BEES, other])])
+    room = DebateHarness(mediator, Debater("ana"), Debater("ben"))
+    await room.run()
+    await room.send(AnswerQuestion("ana", "q1", "I would rather not say"))
+    await room.send(AnswerQuestion("ben", "q2", "I have lost my licence"))
+    await room.pause()
+
+    assert mediator.briefings[-1].confided["ben"][0].endswith("I have lost my licence")
+    assert mediator.briefings[-1].confided["ana"][0].endswith("(declined)")
+    assert "licence" not in (await room.show("ana")).model_dump_json()
+    own = (await room.read("ana")).you
+    assert own
+    assert own.questions == ()
+
+
+async def test_a_question_that_exposes_another_member_is_not_asked():
+    room = DebateHarness(ScriptedMediator([Move(PIZZA, [BEES])]), Debater("ana"), Debater("ben", strikes="Ben knows"))
+    own = (await room.run("ana")).you
+
+    assert own
+    assert own.questions == ()
+
+
+@pytest.mark.parametrize("how", ["organiser", "halfway"])
+async def test_the_mediator_does_not_wait_for_an_answer_for_ever(how: str):
+    room = DebateHarness(ScriptedMediator([Move(to_people=[BEES]), PIZZA]), Debater("ana"), Debater("ben"))
+    await room.run()
+    room.advance(hours=35)
+    assert (await room.run()).proposal is None
+
+    room.advance(hours=2 if how == "halfway" else 0)
+    debate = await (room.run() if how == "halfway" else room.send(RequestPass(None, is_organiser=True)))
+    assert debate.proposal
+    assert [briefing.must_propose for briefing in room.mediator.briefings] == [False, True]
+
+
+async def test_nobody_is_asked_in_a_room_that_does_not_wait():
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana"), Debater("ben"), wait_for_people=False)
+    await room.run()
+
+    assert room.mediator.briefings[0].may_ask == []
+
+
+async def test_a_later_pass_keeps_positions_and_checks_that_still_hold():
+    ana = Debater("ana", says="I like pizza.")
+    ben = Debater("ben", says="I like sushi.")
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, ben)
+    await room.run()
+    await room.send(PostComment("ben", "Shall we say eight?"))
+    assert len(room.mediator.briefings) == 1
+
+    await room.pause()
+    assert len(room.mediator.briefings) == 2
+    assert ana.asked.count("position") == ana.asked.count("ballot") == 1
+
+
+async def test_each_person_causes_three_passes_and_the_organiser_any_number():
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana"), Debater("ben"))
+    await room.run()
+    for number in range(5):
+        await room.send(PostComment("ana", f"Thought {number}"))
+        await room.pause()
+    assert len(room.mediator.briefings) == 1 + 3
+    with pytest.raises(RequestError, match="three times"):
+        await room.send(RequestPass("ana"))
+
+    await room.send(RequestPass("ben"))
+    await room.send(RequestPass(None, is_organiser=True))
+    assert len(room.mediator.briefings) == 1 + 3 + 2
+
+
+async def test_a_twin_that_turns_against_the_proposal_objects():
+    ana = Debater("ana", objects="I am off pizza now.")
+    room = DebateHarness(ScriptedMediator([PIZZA, PIZZA, SUSHI]), ana, Debater("ben"))
+    await room.run()
+    await room.send(ProfileChanged(person="ana"))
+    assert len(room.mediator.briefings) == 1
+
+    ana.rates = {"pizza": 1}
+    await room.rooms.submit("r1", ProfileChanged(person="ana"), key="second")
+    await room.run()
+    assert (await room.list_said())[1:] == ["Ana's twin: I am off pizza now.", "The mediator: We have sushi."]
+
+
+async def test_a_limit_that_is_entered_while_the_mediator_writes_reaches_it_before_the_closing():
+    ana = Debater("ana")
+
+    async def enter_allergy() -> None:
+        ana.limits = ("sesame",)
+
+    mediator = ScriptedMediator([PIZZA], while_writing=enter_allergy)
+    room = DebateHarness(mediator, ana, Debater("ben"), wait_for_people=False)
+    await room.run()
+
+    assert [source.text for source in mediator.briefings[-1].notes["ana"]] == ["Cannot have any sesame"]
+    assert (await room.show()).status == "closed"
+
+
+async def test_no_room_closes_on_a_check_that_is_older_than_a_limit():
+    ana = Debater("ana")
+    room = DebateHarness(ScriptedMediator([PIZZA, SUSHI]), ana, Debater("ben"))
+    await room.run()
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    ana.limits = ("pizza",)  # The room is not told.
+    debate = await room.send(Agree("ben", PIZZA.resolution.id))
+
+    assert (await room.show()).status == "open"
+    assert debate.proposal
+    assert (debate.proposal.headline, debate.agreed) == ("We have sushi.", ())
+
+
+async def test_a_withdrawal_while_the_mediator_writes_discards_its_text():
+    mediator = ScriptedMediator([make_proposal("Pizza, as Ana adores it."), SUSHI])
+    room = DebateHarness(mediator, Debater("ana", says="I adore pizza."), Debater("ben"))
+
+    async def withdraw() -> None:
+        [position] = (await room.show()).conversation
+        await room.rooms.submit("r1", Withdrawal(person="ana", message=position.id))
+
+    mediator.while_writing = withdraw
+    await room.run()
+
+    assert await room.list_said() == ["Ana's twin: (withdrawn)", "The mediator: We have sushi."]
+    assert "adore" not in repr(mediator.briefings[-1])
+
+
+async def test_only_the_resolution_of_a_closed_debate_outlasts_a_withdrawal():
+    mediator = ScriptedMediator([PIZZA.replace(explanation="Ana is fond of it.")])
+    room = DebateHarness(mediator, Debater("ana", says="I adore pizza."), Debater("ben"), wait_for_people=False)
+    await room.run()
+    await room.send(Withdrawal(person="ana", sources=("ana-view",)))
+
+    record = (await room.show("ben")).record
+    assert (record.headline, record.text) == ("We have pizza.", "- We have pizza.")
+
+
+async def test_a_debate_waits_for_a_twin_that_is_reading():
+    ana = Debater("ana", is_reading=True)
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben"), wait_for_people=False)
+    assert (await room.run()).notice.startswith("A twin is still reading")
+
+    ana.is_reading = False
+    await room.send(ProfileChanged(person="ana"))
+    assert (await room.show()).status == "closed"
+
+
+async def test_an_outage_is_waited_out():
+    mediator = ScriptedMediator([LlmUnavailable("down"), PIZZA])
+    room = DebateHarness(mediator, Debater("ana"), Debater("ben"), wait_for_people=False)
+    assert (await room.run()).notice.startswith("The LLM is not available")
+
+    await room.pause()
+    assert (await room.show()).winner == "We have pizza."
+
+
+async def test_a_failed_mediator_leaves_no_record_and_the_organiser_can_hold_a_poll():
+    room = DebateHarness(
+        ScriptedMediator([LlmUnusable("nonsense")]), Debater("ana", rates={"pizza": 5}), Debater("ben")
+    )
+    assert (await room.run()).has_failed
+    record = (await room.show()).record
+    assert (record.headline, record.text, record.sections) == ("The mediator could not write a proposal.", "", ())
+
+    await room.rooms.submit("r1", SwitchMode("poll"))
+    await room.room(*room.twins.values()).run()
+    state = await room.show()
+    assert (state.debate, state.winner) == (None, "pizza")
+
+
+async def test_after_a_clash_the_mediator_learns_when_all_are_free():
+    noon = OPENED_AT + timedelta(days=1, hours=3)
+    lunch = Facts(meetings=(Meeting(label="Lunch", start=noon, end=noon + timedelta(hours=1)),))
+    ana = Debater("ana", limits=("Lunch",), busy=[Interval(start=noon, end=noon + timedelta(hours=6))])
+    mediator = ScriptedMediator([make_proposal("We meet.", facts=lunch), PIZZA])
+    await DebateHarness(mediator, ana, Debater("ben")).run()
+
+    assert mediator.briefings[1].advice.free_times == ["Tue 2026-06-02 09:00 to 12:00", "Tue 2026-06-02 18:00 to 22:00"]
+
+
+async def test_a_large_room_asks_nothing_and_hears_objections_as_entries():
+    twins = [Debater(f"p{number:02}", says=f"View {number}") for number in range(30)]
+    twins[0].rates = {"sushi": 0}
+    twins[0].objects = "I dislike raw fish."
+    mediator = ScriptedMediator([SUSHI, PIZZA], asks=[TwinQuestion("Who cooks?")])
+    room = DebateHarness(mediator, *twins)
+    await room.run()
+
+    assert mediator.seen_openly == []
+    assert len(mediator.briefings[0].question.messages) == 24
+    assert [source.text for source in mediator.briefings[1].notes["p00"]] == ["I dislike raw fish."]
+    assert "objection" not in twins[0].asked
+
+
+async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to_the_people():
+    ana = Debater("ana", limits=("satay",), strikes="Friday")
+    ben = Debater("ben", rates={"karaoke": 1}, objects="Not karaoke, please.")
+    room = DebateHarness(ScriptedMediator([]), ana, ben)
+    debate = await room.open_plan("Friday", "- satay\n- karaoke")
+
+    assert [(line.text, line.kind, line.is_certain) for line in debate.impossible] == [("- satay", "food", True)]
+    assert await room.list_said() == ["The planner: Friday", "Ben's twin: Not karaoke, please."]
+    assert (await room.history()).list_open_questions() == []
+
+    debate = await room.send(PlanSubmitted(title="Friday", text="- soup\n- bowling"))
+    assert debate.proposal
+    assert (debate.impossible, debate.proposal.version, (await room.show()).status) == ((), 2, "open")
+    with pytest.raises(RequestError, match="not been put to the people"):
+        await room.send(Agree("ana", debate.proposal.id))
+
+    await room.send(DeadlineChanged(closes_at=OPENED_AT + timedelta(days=2)))
+    await room.send(Agree("ana", debate.proposal.id))
+    await room.send(CloseRequested())
+    assert (await room.show()).record.count == "1 of 2 answered in person, and AI twins stood in for 1."

@@ -1,0 +1,190 @@
+"""How people decide a debate: their answers, the count, and the closing."""
+
+from datetime import timedelta
+
+import pytest
+
+from negotiation.commands import AnswerQuestion, CastVote, LeaveToTwin, PostComment, SwitchMode
+from negotiation.debate.commands import Agree, Object
+from negotiation.reader import Reader
+from parley.errors import RequestError
+from parley.events.twin import TimeBooked
+from parley.journal import select_events
+from parley.rooms.facts import Facts, Meeting, Task
+from parley.rooms.submissions import CloseRequested
+from parley.schedule import Period
+from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
+from tests.fakes.room_people import OPENED_AT
+
+CHEAP = make_proposal("We have pizza.", "- At Luigi\n- 12 euros each")
+DEAR = make_proposal("We have pizza.", "- At Luigi\n- 60 euros each")
+ID = CHEAP.resolution.id
+
+
+async def start(*twins: Debater, **request: object) -> DebateHarness:
+    room = DebateHarness(ScriptedMediator([CHEAP]), *twins or (Debater("ana"), Debater("ben")), **request)
+    await room.run()
+    return room
+
+
+async def test_the_room_closes_when_everybody_is_for_it_and_counts_only_answers_in_person():
+    room = await start()
+    await room.send(Agree("ana", ID))
+    assert (await room.show()).status == "open"
+
+    await room.send(LeaveToTwin("ben"))
+    state = await room.show()
+    assert (state.status, state.progress.closed_by) == ("closed", "answered")
+    assert state.record.count == "1 of 2 answered in person, and AI twins stood in for 1."
+
+
+@pytest.mark.parametrize("rating", [1.6, 2.5, None])
+async def test_leaving_it_to_a_twin_that_is_not_for_it_closes_nothing(rating: float | None):
+    room = await start(Debater("ana"), Debater("ben", rates={"pizza": rating}))
+    await room.send(Agree("ana", ID))
+    await room.send(LeaveToTwin("ben"))
+
+    assert (await room.show()).status == "open"
+
+
+@pytest.mark.parametrize("terms", [{"expected": 3}, {"admits_guests": True}])
+async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(terms: dict[str, object]):
+    room = await start(**terms)
+    await room.send(Agree("ana", ID))
+    await room.send(Agree("ben", ID))
+
+    assert (await room.show()).status == "open"
+
+
+async def test_an_agreement_does_not_survive_a_change_of_the_price():
+    room = await start()
+    await room.send(Agree("ana", ID))
+    room.mediator.moves = [DEAR]
+    await room.send(PostComment("ben", "It is 60 euros."))
+    await room.pause()
+
+    with pytest.raises(RequestError, match="has changed"):
+        await room.send(Agree("ben", ID))
+    await room.send(Agree("ben", DEAR.resolution.id))
+    debate = await room.read("ana")
+    assert debate.you
+    assert debate.proposal
+    assert (debate.you.response, debate.you.is_asked_again) == ("none", True)
+    assert (debate.proposal.removed, debate.proposal.added) == (("- 12 euros each",), ("- 60 euros each",))
+    assert (await room.show()).status == "open"
+
+
+async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before_a_comment_is_heard():
+    room = await start()
+    room.mediator.moves = [CHEAP.replace(explanation="It is near.")]
+    await room.send(Agree("ana", ID))
+    await room.send(PostComment("ben", "Is it near?"))
+    await room.send(Agree("ben", ID))
+    assert (await room.show()).status == "open"
+
+    await room.pause()
+    assert (await room.show()).record.count == "2 of 2 answered in person."
+
+
+async def test_an_objector_counts_against_a_later_version_until_they_answer_again():
+    room = await start()
+    room.mediator.moves = [DEAR]
+    await room.send(Object("ana", "Somewhere better, please."))
+    await room.pause()
+    await room.send(CloseRequested())
+
+    state = await room.show()
+    assert state.winner is None
+    assert state.record.headline == "Nothing was decided. No more were for the proposal than against it."
+
+
+async def test_a_change_of_mind_counts_each_time():
+    room = await start()
+    for _ in range(2):
+        assert (await room.send(Agree("ana", ID))).agreed == ("ana",)
+        assert (await room.send(Object("ana", "No."))).agreed == ()
+
+
+async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
+    room = await start(Debater("ana"), Debater("ben"), Debater("cem"))
+    await room.send(Object("ana", "I am broke this month.", is_private=True, is_veto=True))
+    await room.pause()
+
+    assert "Wrote to you: I am broke this month." in room.mediator.briefings[-1].confided["ana"]
+    view = await room.rooms.view("r1", Reader("ben", insider=True))
+    assert "broke" not in view.build_state().model_dump_json()
+    assert "ana" not in repr(view.list_frames())
+    assert (await room.read("ben")).notice == "This is not possible for somebody."
+    await room.send(CloseRequested())
+    assert (await room.show()).winner is None
+
+
+async def test_agree_lifts_no_doubt_and_the_answer_makes_the_decision_firm():
+    room = await start(Debater("ana", doubts=("Luigi",)), Debater("ben"))
+    await room.send(Agree("ana", ID))
+    await room.send(Agree("ben", ID))
+
+    assert (await room.show("ben")).record.count.startswith("Provisional: somebody has yet to confirm")
+    [question] = (await room.history()).list_open_questions()
+    assert (question.person, question.text) == ("ana", "Is this possible for you? “At Luigi”")
+    await room.send(AnswerQuestion("ana", question.id, "Yes"))
+    assert (await room.show()).record.count == "2 of 2 answered in person."
+
+
+@pytest.mark.parametrize(
+    ("ratings", "outcome"),
+    [
+        ([3, 3, 1.9], "firm"),
+        ([3, 2, 2.9], "firm"),
+        ([5, 1, 2.5], "undecided"),
+        ([4, None, 2.5], "best guess"),
+        ([4, 4, None], "firm"),
+        ([None, None, None], "undecided"),
+    ],
+)
+async def test_twins_stand_in_at_the_deadline(ratings: list[float | None], outcome: str):
+    room = await start(*(Debater(f"p{number}", rates={"pizza": rating}) for number, rating in enumerate(ratings)))
+    room.advance(days=3)
+    await room.run()
+
+    result = (await room.show()).result
+    assert result
+    assert outcome == ("undecided" if result.winner is None else "best guess" if result.best_guess else "firm")
+
+
+async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
+    evening = OPENED_AT + timedelta(days=4, hours=10)
+    meeting = Meeting(label="Dinner", start=evening, end=evening + timedelta(hours=2), people=("ana",))
+    task = Task(label="Bake", owner="ben", hours=2, days=Period(start=evening.date(), end=evening.date()))
+    proposal = make_proposal("We meet.", facts=Facts(meetings=(meeting,), tasks=(task,)))
+    room = DebateHarness(ScriptedMediator([proposal]), Debater("ana"), Debater("ben"))
+    await room.run()
+    assert await room.journal.read("twin/ana") == []
+    assert (await room.show("ben")).you.for_you == ["Bake: Ben, 2 h, 5 Jun 2026"]
+
+    await room.send(CloseRequested())
+    [ana] = select_events(await room.journal.read("twin/ana"), TimeBooked)
+    [ben] = select_events(await room.journal.read("twin/ben"), TimeBooked)
+    assert [slot.start for slot in ana.booking.slots] == [evening]
+    assert (ben.booking.slots, ben.booking.work) == ((), {evening.date(): 2})
+
+
+async def test_a_debate_takes_no_marks_and_cannot_become_a_poll_after_an_answer():
+    room = await start()
+    with pytest.raises(RequestError, match="no ballot to mark"):
+        await room.send(CastVote("ana", option="pizza"))
+
+    await room.send(Agree("ana", ID))
+    with pytest.raises(RequestError, match="already answered"):
+        await room.send(SwitchMode("poll"))
+
+
+async def test_a_member_without_a_seat_reads_only_what_was_adopted():
+    room = DebateHarness(ScriptedMediator([CHEAP.replace(explanation="Ana is keen.")]), Debater("ana"), Debater("ben"))
+    await room.run()
+    assert "Luigi" not in (await room.rooms.view("r1")).build_state().model_dump_json()
+
+    await room.send(CloseRequested())
+    shown = (await room.rooms.view("r1")).build_state().model_dump_json()
+    assert "Luigi" in shown
+    assert "keen" not in shown
