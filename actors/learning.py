@@ -104,7 +104,7 @@ class ChoiceLearner:
 
         events: list[NewEvent] = []
         for issue in proposal.issues:
-            scores = _score_candidates(submission, issue, lesson)
+            scores = _score_candidates(submission, issue)
             if not scores:
                 continue
 
@@ -157,11 +157,11 @@ class ChoiceLearner:
         """Build retractions for the issues that the vote `before` scored and its replacement omits."""
         submission = lesson.given
         proposal = lesson.proposal
-        scored = [issue for issue in proposal.issues if _score_candidates(before, issue, lesson)]
+        scored = [issue for issue in proposal.issues if _score_candidates(before, issue)]
         omitted = {
             f"{room_address(proposal.room)}#{issue.name}"
             for issue in scored
-            if not _score_candidates(submission, issue, lesson)
+            if not _score_candidates(submission, issue)
         }
 
         events: list[NewEvent] = []
@@ -208,23 +208,15 @@ class ChoiceLearner:
         )
 
 
-def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue, lesson: VoteLesson) -> dict[Candidate, float]:
+def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue) -> dict[Candidate, float]:
     """Return the scores that a vote or answer gives to an issue's candidates, omitting those on which it is silent.
 
-    A candidate gets the score of its own mark, or else of the best scored option that contains it. Failing both, it
-    gets `NOT_CHOSEN_SCORE` if the issue takes one candidate and another was chosen.
+    A candidate gets the score of its own mark. Without one, it gets `NOT_CHOSEN_SCORE` if the issue takes one candidate
+    and another was chosen.
     """
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
-
-    by_option = submission.scores if isinstance(submission, Vote) else {}
-    scored_options = [option for option in lesson.options if option.id in by_option]
-    for option in sorted(scored_options, key=lambda option: by_option[option.id]):
-        for choice in option.choices:
-            if choice.issue == issue.name:
-                scores |= {candidate.id: by_option[option.id] for candidate in choice.candidates}
-
     scores |= {mark.candidate: mark.score for mark in marks}
     candidates = (*issue.candidates, *submission.proposed.get(issue.name, ()))
     return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}

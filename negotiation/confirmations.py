@@ -117,7 +117,7 @@ class Confirmations:
 
         parts: list[QuestionPart] = []
         for issue, candidate in self._list_commitments(person, option):
-            cleared = own.get_consent((issue.name, candidate.id), option.id).doubts
+            cleared = own.get_consent((issue.name, candidate.id)).doubts
             if left := joint | ((self._find_unknown(person, issue, candidate) | gaps) - cleared):
                 parts.append(self._build_part(issue, candidate, left))
         return parts

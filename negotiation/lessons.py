@@ -29,7 +29,7 @@ def _describe_vote(history: RoomHistory, given: Vote | CandidateAnswer, paper: B
     """Put a vote or answer beside the twin's ballot and what it replaces."""
     person = given.person
     proposal = history.get_config().proposal.with_issues(paper.issues)
-    lesson = VoteLesson(given, proposal, paper.options, find_twin_ratings(history, person), why)
+    lesson = VoteLesson(given, proposal, find_twin_ratings(history, person), why)
     if isinstance(given, CandidateAnswer):
         return lesson
 

@@ -92,7 +92,7 @@ class OwnView:
     def split_by_issue(self, options: Mapping[str, Rating]) -> Mapping[str, Rating]:
         """Return their ratings by "issue: candidate", in place of those on whole `options`, as people mark them.
 
-        Combinations stay if they scored them, or if they are ruled out for a reason that no part has. An open secret
+        Combinations stay if they are ruled out for a reason that no part has. An open secret
         poll shows no `options`, so it always gives the parts.
         """
         history = self._history
@@ -104,8 +104,7 @@ class OwnView:
         proposal = history.build_proposal(record)
         submissions = history.get_submissions(record)
         ballot = record.ballots.get(person)
-        has_scores = any(vote.scores for vote in submissions.list_votes(person))
-        if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
+        if ballot is None or (options and len(proposal.issues) < 2):
             return options
 
         ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)

@@ -463,15 +463,13 @@ class _Writer:
                     yield f"{sentence} It has less support." if needs_reason else sentence
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
-        """Yield a row for the whole winner, and for each part.
+        """Yield a row for each part of the winner.
 
         A row has its name for a sentence, whether it was accepted (not a "no"), and the scores cast by hand by those
         who did not abstain.
         """
         votes = self._shown.votes
         asked = self._asked
-        yield "it", True, votes.collect_whole_scores(winner)
-
         for issue, chosen in asked.list_parts(winner):
             scores = votes.collect_scores(issue, chosen)
             subject = chosen.label

@@ -34,7 +34,7 @@ from negotiation.state import RoomHistory
 from negotiation.validation import recall_ballot
 from parley.context import ContextCheck
 from parley.issues.choice import SubsetIssue
-from parley.options import REFUSED_BELOW, Option
+from parley.options import Option
 from parley.rooms.ballots import Ballot, CountedBallot, Rating
 from parley.rooms.context_checks import apply_context, check_choices, list_joint_violations, list_violations
 from parley.rooms.outcomes import Attendance, Member
@@ -137,12 +137,12 @@ class _Teller:
             cast = level_unknowns(cast) if cast else Ballot(person=person)
             is_removed = person in self.config.removed
             ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
-            if not is_removed or _may_veto(ballot, own):
+            if not is_removed or _may_veto(ballot):
                 yield ballot
 
     def hold_contest(self, known: Sequence[Pool]) -> _Contest:
         """Apply the voting rule. The task plans in `known` pools are reused."""
-        inputs = self._count_listed(self._ballots, known)
+        inputs = self._count_options(self._ballots, known)
         ending = find_winner(inputs)
         offer = self._history.find_accepted(self._record) if ending.outcome == "all_vetoed" else None
         accepted = confirm_acceptance(inputs, offer) if offer else None
@@ -151,22 +151,16 @@ class _Teller:
             return _Contest(excused, inputs.counted, find_winner(excused), accepted)
         return _Contest(inputs, inputs.counted, ending)
 
-    def _count_listed(self, ballots: Mapping[str, Ballot], known: Sequence[Pool]) -> TallyInput:
-        """Build the pool of listed options, and everybody's ratings on them."""
+    def _count_options(self, ballots: Mapping[str, Ballot], known: Sequence[Pool]) -> TallyInput:
+        """Build the pool of options, and everybody's ratings on them."""
         opinions = Opinions(self.proposal, ballots, self._now)
         last_filled = next((record.pool for record in reversed(self._history.rounds) if record.options), None)
         earlier = list(filter(None, (self._record.pool, last_filled, *known)))
         pool = build_pool(opinions, self.config.make_rng("pool"), earlier)
-        counted = self._count_ballots(opinions, pool.options)
+        counted = [
+            count_ballot(person, self.votes[person], opinions, pool.options) for person in ballots if pool.options
+        ]
         return TallyInput(self.config, opinions, pool, counted, list(self._record.absences.values()), self._excluded)
-
-    def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
-        """Return each person's ratings on these whole options, or nothing without options."""
-        return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
-
-    def _list_delegating(self) -> set[str]:
-        """Return who leaves the remaining ratings to their twin."""
-        return {person for person, own in self.votes.items() if own.has_delegated}
 
     def build_result(self, contest: _Contest) -> Result:
         """Build the result of a contest, with who attends, what is still in doubt, and what people are asked."""
@@ -180,12 +174,10 @@ class _Teller:
         confirmations = Confirmations(inputs, ending, self._submissions, self.votes, members, not_attending)
         pending = tuple(confirmations.list_pending(context))
         decisive = self._list_decisive(contest)
-        delegating = self._list_delegating()
+        delegating = {person for person, own in self.votes.items() if own.has_delegated}
         awaited = self._list_awaited(contest.inputs.opinions) - delegating
-        scorers = {person for person, own in self.votes.items() if own.scores}  # They rate whole options, not rows.
         required = confirmations.list_questions()
-        unrated = awaited | (decisive - scorers)
-        questions = select_questions(inputs, ending, required, unrated, delegating, self._submissions)
+        questions = select_questions(inputs, ending, required, awaited | decisive, delegating, self._submissions)
         blind_questions = None
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *map(ask_to_mark, sorted(awaited)))
@@ -232,7 +224,7 @@ class _Teller:
             return set(unknowns) if contest.ending.outcome in ("no_opinion", "none_acceptable") else set()
 
         if unknowns:
-            worst_case = self._count_listed(turn_against(winner, unknowns, opinions), [contest.inputs.pool])
+            worst_case = self._count_options(turn_against(winner, unknowns, opinions), [contest.inputs.pool])
             rival = find_winner(worst_case).winner
             if rival is None or rival.id != winner.id:
                 return set(unknowns)
@@ -256,10 +248,10 @@ class _Teller:
         return awaited
 
 
-def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
-    """Return whether a ballot or its person's own scores hold anything that could rule an option out."""
+def _may_veto(ballot: Ballot) -> bool:
+    """Return whether a ballot holds anything that could rule an option out."""
     has_veto = any(rating.veto or rating.avoidable_veto for rating in ballot.index_ratings().values())
-    return has_veto or bool(ballot.clashes) or any(whole.score < REFUSED_BELOW for whole in own.scores.values())
+    return has_veto or bool(ballot.clashes)
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:

@@ -338,7 +338,7 @@ class Visibility:
         return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))
 
     def collect_ruled_out(self) -> set[Target]:
-        """Return the candidates that a veto rules out in the latest result, and whole options under the issue "".
+        """Return the candidates that a veto rules out in the latest result.
 
         Tasks are left out, as they would name their person. So is a time that the organiser has accepted.
         """
@@ -350,9 +350,7 @@ class Visibility:
         ruled_out: set[Target] = set()
         for veto in result.tally.vetoes:
             ruled_out.update((part.issue, part.candidate) for part in veto.parts if part.issue not in tasks)
-            if not tasks:
-                ruled_out.add(("", veto.option))
-        return ruled_out - {("", result.winner.id), *result.winner.parts} if result.winner else ruled_out
+        return ruled_out - result.winner.parts if result.winner else ruled_out
 
     def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
         """Return the sorted labels of the visible vetoed candidates, and of options that are vetoed only as a whole.
@@ -395,55 +393,41 @@ class HandVotes:
         self._asked = visibility.history.get_config(record).proposal
         submissions = visibility.history.get_submissions(record)
 
-        self._inputs: dict[str, OwnVote] = {}
+        self._cast: dict[str, dict[Target, float]] = {}
         for person in self._asked.participants if visibility.shows_votes else ():
-            own = OwnVote(person, submissions)
             if submissions.list_votes(person):
-                self._inputs[person] = own
-        self._cast = {person: own.cast for person, own in self._inputs.items()}
-        self.voters = tuple(self._inputs)
+                self._cast[person] = OwnVote(person, submissions).cast
+        self.voters = tuple(self._cast)
 
     def collect_scores(self, issue: Issue, candidate: Candidate) -> dict[str, float]:
         """Return the scores of one candidate, by person ID."""
         scores = {person: _find_score(cast, issue, candidate) for person, cast in self._cast.items()}
         return {person: score for person, score in scores.items() if score is not None}
 
-    def collect_whole_scores(self, option: Option) -> dict[str, float]:
-        """Return the scores of a combination, by person ID."""
-        return {person: own.scores[option.id].score for person, own in self._inputs.items() if option.id in own.scores}
-
     def find_mean(self, option: Option) -> float | None:
         """Return an option's mean score if every participant scored it by hand."""
         parts = self._asked.list_parts(option)
-        scores = self.collect_whole_scores(option)
-        if len(parts) == 1:
-            scores = self.collect_scores(*parts[0])
-
+        scores = self.collect_scores(*parts[0]) if len(parts) == 1 else {}
         if not scores or len(scores) != len(self._asked.participants):
             return None
         return round(fmean(scores.values()), 3)
 
     def has_refused_time(self, person: str, option: Option) -> bool:
-        """Return whether the grid shows the person's no to an option as a whole, or to its time."""
+        """Return whether the grid shows the person's no to an option's time."""
         parts = self._asked.list_parts(option)
         rows = [self.collect_scores(issue, candidate) for issue, candidate in parts if issue.decides_time]
-        return any(find_answer(scores.get(person)) == "no" for scores in (*rows, self.collect_whole_scores(option)))
+        return any(find_answer(scores.get(person)) == "no" for scores in rows)
 
     def build_grid(self) -> VoteGrid:
         """Return who answered what, with the counts."""
+        ruled_out = self._visibility.collect_ruled_out()
         rows = []
         for issue in list_ballot_issues(self._asked, self._visibility.list_issues()):
-            rows += [_build_row(issue.name, *key, scores) for key, scores in self._collect_rows(issue).items()]
-        for option in self._visibility.options:
-            if scores := self.collect_whole_scores(option):
-                rows.append(_build_row("", option.id, format_option(option, self._asked.issues), scores))
-
-        ruled_out = self._visibility.collect_ruled_out()
-        for issue in self._visibility.list_issues():  # A yes/no question's row has an ID of its own.
-            shown = issue.list_ballot_rows("", self._asked.participants)
-            ruled_out |= {(issue.name, row.id) for id, row in shown.items() if (issue.name, id) in ruled_out}
-        marked = [row.replace(ruled_out=(row.issue, row.option) in ruled_out) for row in rows]
-        return VoteGrid(voters=self.voters, rows=tuple(marked))
+            on_ballot = issue.list_ballot_rows("", self._asked.participants)
+            vetoed = {shown.id for id, shown in on_ballot.items() if (issue.name, id) in ruled_out}
+            for (id, label), scores in self._collect_rows(issue).items():
+                rows.append(_build_row(issue.name, id, label, scores).replace(ruled_out=id in vetoed))
+        return VoteGrid(voters=self.voters, rows=tuple(rows))
 
     def _collect_rows(self, issue: Issue) -> dict[tuple[str, str], dict[str, float]]:
         """Return the scores by a row's ID and label, and by person."""

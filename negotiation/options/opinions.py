@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 from parley.issues import Issue
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, make_option
 from parley.profile.calendars import build_slot
-from parley.rooms.ballots import Ballot, CountedBallot, Rating, Veto
+from parley.rooms.ballots import Ballot, Rating, Veto
 from parley.rooms.outcomes import Ineligible, IneligibleReason
 from parley.rooms.question import RoomQuestion, format_option
 
@@ -112,17 +112,16 @@ class Eligibility:
         ineligible: The smallest parts that keep the others from winning, without abstentions.
     """
 
-    def __init__(self, opinions: Opinions, options: Sequence[Option], ballots: Sequence[CountedBallot]) -> None:
+    def __init__(self, opinions: Opinions, options: Sequence[Option]) -> None:
         self.options: list[Option] = []
         self.ineligible = list(_list_ineligible_candidates(opinions))
         barred = {(part.issue, part.id) for part in self.ineligible}
         for option in options:
             if option.parts & barred or not option.is_choice:
                 continue
-            reason = _judge_whole(option, opinions, ballots)
-            if reason:
+            if has_passed(option, opinions):
                 label = format_option(option, opinions.proposal.issues)
-                self.ineligible.append(Ineligible(issue="", id=option.id, label=label, reason=reason))
+                self.ineligible.append(Ineligible(issue="", id=option.id, label=label, reason="past"))
             else:
                 self.options.append(option)
 
@@ -181,30 +180,6 @@ def _list_ineligible_candidates(opinions: Opinions) -> Iterator[Ineligible]:
             if reason and candidate.is_choice:
                 label = issue.find_subject(candidate).label
                 yield Ineligible(issue=issue.name, id=candidate.id, label=label, reason=reason)
-
-
-def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBallot]) -> IneligibleReason | None:
-    """Return why an option as a whole cannot win, or None: it is past, or most refuse it or one and the same part.
-
-    Refusals of different parts do not add up: with many issues, most people refuse a part of any compromise.
-    """
-    if has_passed(option, opinions):
-        return "past"
-
-    refusers: set[str] = set()
-    for ballot in ballots:
-        rating = ballot.find_rating(option.id)
-        if rating and rating.refuses:
-            refusers.add(ballot.person)
-    if not refusers:
-        return None
-
-    for issue, candidate in opinions.proposal.list_parts(option):
-        voters = _list_voters(issue, opinions)
-        refusals = sum(person in refusers or opinions.refuses(person, issue.name, candidate.id) for person in voters)
-        if 2 * refusals > len(voters) and not issue.declines(candidate):
-            return "refused"
-    return None
 
 
 def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:

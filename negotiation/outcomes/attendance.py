@@ -132,16 +132,13 @@ def _list_absent(inputs: TallyInput, issue: Issue, candidate: Candidate) -> set[
 
 
 def _list_absent_from_whole(inputs: TallyInput, option: Option) -> set[str]:
-    """Return who refused the option, or is busy at its hour on its day and has not accepted that."""
+    """Return who is busy at the option's hour on its day and has not accepted that."""
     if not any(issue.decides_time for issue in inputs.proposal.issues):
         return set()
 
     absent: set[str] = set()
     for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)
-        if rating is None:
-            continue
-        is_busy = rating.has_clash and rating.score == 0 and not rating.joint_limits  # else they are asked
-        if rating.refuses or is_busy:
+        if rating and rating.has_clash and rating.score == 0 and not rating.joint_limits:  # else they are asked
             absent.add(ballot.person)
     return absent

@@ -98,7 +98,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     if not query.choices:
         return None
 
-    causes = [cause for cause in await ask_twin(query) if not _is_accepted(cause, own, history)]
+    causes = [cause for cause in await ask_twin(query) if not _is_accepted(cause, own)]
     if query.against == "decision":
         causes = [cause for cause in causes if not _was_counted(cause, person, history.current)]
     return RoomConflict(query, causes, history.get_config().short_title) if causes else None
@@ -208,7 +208,7 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
         return build_decision_query(closing, history.get_config().proposal, person, now)
 
     proposal = history.build_proposal(history.last_count)
-    choices = _drop_past(_list_favoured(own, proposal, history.last_count), proposal, now)
+    choices = _drop_past(_list_favoured(own, proposal), proposal, now)
     return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
 
 
@@ -221,13 +221,9 @@ def _find_vote_time(history: RoomHistory, person: str) -> datetime:
     return history.get_config().proposal.asked_at
 
 
-def _list_favoured(own: OwnVote, proposal: RoomQuestion, record: CountState) -> list[Choice]:
-    """Return for each issue the candidates that a person voted for, singly or as part of an option."""
+def _list_favoured(own: OwnVote, proposal: RoomQuestion) -> list[Choice]:
+    """Return for each issue the candidates that a person voted for."""
     favoured = set(filter(own.favours, own.marks))
-    for option in record.options:
-        if option.id in own.scores and own.scores[option.id].score > NO_OPINION:
-            favoured.update(option.parts)
-
     choices = []
     for issue in proposal.issues:
         candidates = tuple(candidate for candidate in issue.candidates if (issue.name, candidate.id) in favoured)
@@ -266,7 +262,7 @@ def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) 
     return max(ends, default=None)
 
 
-def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bool:
+def _is_accepted(cause: ConflictCause, own: OwnVote) -> bool:
     """Return whether the person has said yes to the candidate despite this cause of conflict.
 
     A soft cause also counts as accepted if they voted against the candidate: they need no reminder that they dislike
@@ -276,14 +272,9 @@ def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bo
     if cause.kind == "soft" and target in own.marks and own.marks[target].mark.score < NO_OPINION:
         return True
 
-    options = history.get_submissions().log.options
-    scored = (id for id, offered in options.items() if target in offered.parts)
-    for option in ("", *scored):
-        consent = own.get_consent(target, option)
-        covered = consent.violations if cause.kind == "violated" else consent.doubts
-        if covered.intersection(cause.ids):
-            return True
-    return False
+    consent = own.get_consent(target)
+    covered = consent.violations if cause.kind == "violated" else consent.doubts
+    return not covered.isdisjoint(cause.ids)
 
 
 def _was_counted(cause: ConflictCause, person: str, record: CountState) -> bool:

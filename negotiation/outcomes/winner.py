@@ -59,7 +59,7 @@ class TallyInput:
     @cached_property
     def eligibility(self) -> Eligibility:
         """Which of the options may win."""
-        return Eligibility(self.opinions, self.options, self.counted)
+        return Eligibility(self.opinions, self.options)
 
     @cached_property
     def viable(self) -> set[str]:

@@ -33,18 +33,15 @@ class BallotPaper:
             scores: Scores from 0 to 5, by ID or label.
 
         Raises:
-            RequestError: A name is unknown or ambiguous (422).
+            RequestError: A name is unknown or ambiguous, or a score is for a combination (422).
         """
         marks = [] if chosen is None else self._resolve_marks(chosen)
-        option_scores: dict[str, float] = {}
         for name, score in scores.items():
             first, *more = self._resolve_marks(name)
-            option = self._find_option(name) if more else None
-            if option is not None:
-                option_scores[option.id] = score
-            else:
-                marks.append(Mark(issue=first.issue, candidate=first.candidate, says="scored", score=score))
-        return Vote(person=person, marks=tuple(marks), scores=option_scores)
+            if more:
+                raise RequestError(f"{name!r} combines several options.", 422, "Score each of them by itself.")
+            marks.append(Mark(issue=first.issue, candidate=first.candidate, says="scored", score=score))
+        return Vote(person=person, marks=tuple(marks))
 
     def parse_answer(self, question: Question, answer: str) -> Submission:
         """Convert an answer into a submission. Free text proposes comma-separated candidates.

@@ -11,11 +11,11 @@ from datetime import datetime
 from typing import NamedTuple, get_args
 
 from negotiation.options.opinions import Target
-from parley.events.room import BallotCast, PoolBuilt, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
+from parley.events.room import BallotCast, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.journal import StoredEvent
-from parley.options import NO_OPINION, Candidate, Option
+from parley.options import NO_OPINION, Candidate
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.outcomes import PendingReason
 from parley.rooms.submissions import (
@@ -195,12 +195,10 @@ class ConsentLog:
     """What each vote and answer of a room was about. It is built from the room's events, in their order.
 
     Attributes:
-        options: Everything that was ever put to the vote, by ID.
         ballots: By person, each ballot of their twin with the version that it is about, oldest first.
     """
 
     def __init__(self) -> None:
-        self.options: dict[str, Option] = {}
         self.ballots: defaultdict[str, list[tuple[int, Ballot]]] = defaultdict(list)
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
@@ -214,14 +212,12 @@ class ConsentLog:
         self._last_ballots: dict[str, int] = {}  # by the ID of a vote, the index of its twin's ballot then
 
     def record(self, stored: StoredEvent) -> None:
-        """Note the issues, options or ballot in the next event, or which of them a vote or question rests on."""
+        """Note the issues or the ballot in the next event, or which of them a vote or question rests on."""
         match stored.event:
             case RoomOpened(config=config):
                 self._issues.append(config.proposal.issues)
             case RoundStarted():
                 self._counted_version = len(self._issues) - 1
-            case PoolBuilt(pool=pool):
-                self.options |= {option.id: option for option in pool.options}
             case BallotCast(ballot=ballot):
                 self.ballots[ballot.person].append((self._counted_version, ballot))
                 self._doubts[ballot.person].append(_index_doubts(ballot))

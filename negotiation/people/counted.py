@@ -12,7 +12,7 @@ from statistics import fmean
 
 from negotiation.options.opinions import Opinions, Target, make_unknown_rating
 from negotiation.people.consent import NO_CONSENT, Listing
-from negotiation.people.own_vote import OwnMark, OwnScore, OwnVote
+from negotiation.people.own_vote import OwnMark, OwnVote
 from parley.attributes import NonChoice
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
@@ -130,8 +130,6 @@ class _Marker:
             )
         if abstains and not rating.veto:
             return rating.replace(score=NO_OPINION, basis="stated", refuses=False)
-        if self.own.scores:  # their twin does not refuse a part for somebody who scores whole options
-            return rating.replace(refuses=False)
         return rating
 
     def _find_non_choice(self, issue: Issue, favoured: Sequence[Candidate], kind: NonChoice) -> OwnMark | None:
@@ -247,15 +245,8 @@ class _Combiner:
     def rate(self, option: Option) -> Rating:
         """Rate an option by its parts, then add what concerns only the whole."""
         rating = self._rate_parts(option)
-
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)
-
-        rating = self._apply_own_score(rating, option)
-        own = self.own.scores.get(option.id)
-        if own and own.score < REFUSED_BELOW and rating.status == "unknown":
-            return rating.replace(score=0, unknown_limits=(), veto=_build_veto(own.evidence_id))
-
         return rating
 
     @cached_property
@@ -273,13 +264,13 @@ class _Combiner:
 
     def _rate_parts(self, option: Option) -> Rating:
         """Weigh the ratings of an option's parts by the importance of their issues."""
-        parts = [self._rate_choice(choice, option) for choice in option.choices]
+        parts = [self._rate_choice(choice) for choice in option.choices]
         score = fmean([part.score for part in parts], [self._weights[choice.issue] for choice in option.choices])
         if self._has_tasks and not self.own.marks:  # own marks count as they were given
             score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
         return _merge(option.id, parts, max(0.0, score))
 
-    def _rate_choice(self, choice: Choice, option: Option) -> Rating:
+    def _rate_choice(self, choice: Choice) -> Rating:
         """Combine the person's ratings on the candidates of one choice.
 
         A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided.
@@ -287,7 +278,7 @@ class _Combiner:
         members: list[Rating] = []
         avoidable: list[Veto] = []
         for candidate in choice.candidates:
-            consent = self.own.get_consent((choice.issue, candidate.id), option.id)
+            consent = self.own.get_consent((choice.issue, candidate.id))
             rating = consent.settle(self.opinions.get_rating(self.person, choice.issue, candidate.id))
             members.append(rating)
             if rating.avoidable_veto and rating.avoidable_veto.evidence_id not in consent.violations:
@@ -333,7 +324,7 @@ class _Combiner:
         The veto of a part comes before that of a clash.
         """
         rating = rating.replace(joint_limits=sorted({*rating.joint_limits, *clash.limits}))
-        if rating.veto or self._accepts(clash, option):
+        if rating.veto or self._accepts(clash):
             return rating
 
         if clash.is_certain or clash.veto:
@@ -343,7 +334,7 @@ class _Combiner:
             doubts.discard(clash.veto.evidence_id)
         return rating.replace(veto=clash.veto, unknown_limits=sorted(doubts))
 
-    def _accepts(self, clash: Clash, option: Option) -> bool:
+    def _accepts(self, clash: Clash) -> bool:
         """Return whether the person accepts an option despite a clash.
 
         That takes a yes to every part of the clash. No yes lifts a booking.
@@ -354,30 +345,8 @@ class _Combiner:
         cited = set(clash.limits)
         if clash.veto:
             cited.add(clash.veto.evidence_id)
-        consents = [self.own.get_consent(part, option.id) for part in clash.parts]
+        consents = [self.own.get_consent(part) for part in clash.parts]
         return all(consent != NO_CONSENT and cited <= consent.doubts | consent.joint for consent in consents)
-
-    def _apply_own_score(self, rating: Rating, option: Option) -> Rating:
-        """Apply the person's score of a whole option, with a veto if it means that they cannot come.
-
-        A "no" to a whole option is about its time, unless the person accepts another option then.
-        """
-        own = self.own.scores.get(option.id)
-        proposal = self.opinions.proposal
-        if own:
-            rating = _apply_score(rating, own.score, own.evidence_id).replace(refuses=own.score < REFUSED_BELOW)
-        if rating.veto or not self.own.scores or self.person in proposal.optional:
-            return rating
-
-        then = self._list_scores_at(option)
-        if own and then and all(scored.score < REFUSED_BELOW for scored in then):
-            return rating.replace(score=0, veto=_build_absence(own.evidence_id))
-        return rating
-
-    def _list_scores_at(self, option: Option) -> list[OwnScore]:
-        """Return the person's scores of the whole options that share an option's times."""
-        times = {part.target for part in self._list_commitments(option) if part.is_time}
-        return [scored for scored in self.own.scores.values() if times and times <= scored.parts]
 
     def _count_extra_tasks(self, option: Option) -> float:
         """Return the person's work in an option beyond an even share, in average tasks. A single task gives 0."""

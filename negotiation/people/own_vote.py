@@ -11,7 +11,7 @@ from negotiation.options.opinions import Target
 from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
 from parley.issues import Issue
-from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
+from parley.options import REFUSED_BELOW, Candidate
 from parley.rooms.ballots import Rating
 from parley.rooms.submissions import BallotAccepted, CandidateAnswer, Left, Mark, Removed, Submission, Vote
 
@@ -34,15 +34,6 @@ class OwnMark(NamedTuple):
     is_implied: bool = False
 
 
-class OwnScore(NamedTuple):
-    """A score (0-5) of a whole option, with the journal ID of its vote."""
-
-    score: float
-    evidence_id: str
-    parts: frozenset[Target]
-    consent: Consent
-
-
 class OwnVote:
     """One person's current vote and answers.
 
@@ -50,10 +41,9 @@ class OwnVote:
         marks: The latest mark that counts, on each candidate.
         possibilities: The latest mark on whether a candidate is possible. A later low score does not take it back.
         cast: The scores of their vote. Answers to questions and inherited vetoes are not in it.
-        scores: By option ID.
         unseen_times: The times that were added after their vote, and that they have yet to answer.
         removed_vetoes: What they have vetoed and the organiser has removed, each with the journal ID of the veto.
-        is_given: The person has voted or answered about a candidate or an option.
+        is_given: The person has voted or answered about a candidate.
         has_delegated: They leave it to their twin, whatever leads.
         has_responded: They have voted or accepted their ballot, even if that no longer holds.
     """
@@ -69,7 +59,6 @@ class OwnVote:
         self.marks: dict[Target, OwnMark] = {}
         self.possibilities: dict[Target, OwnMark] = {}
         self.cast: dict[Target, float] = {}
-        self.scores: dict[str, OwnScore] = {}
         self.unseen_times: set[Target] = set()
         self.removed_vetoes: dict[Hashable, tuple[Listing, str]] = {}
 
@@ -79,7 +68,7 @@ class OwnVote:
         self._read_responses(submissions)
 
         standing = self._read(submissions)
-        self.is_given = bool(standing or self.scores)
+        self.is_given = bool(standing)
         for own in standing:
             if own.origin is None:
                 self._add_current(own)
@@ -88,32 +77,21 @@ class OwnVote:
 
     @property
     def has_voted(self) -> bool:
-        """Whether the person has rated a candidate or an option."""
-        return bool(self.scores) or any(own.mark.is_rating for own in self.marks.values())
+        """Whether the person has rated a candidate."""
+        return any(own.mark.is_rating for own in self.marks.values())
 
     @property
     def is_outdated(self) -> bool:
         """Whether, since the person's vote, a time was added that they have not answered, or what to drop changed."""
         return bool(self.unseen_times) or self._missed_drops
 
-    @property
-    def vote(self) -> dict[tuple[str, str], float]:
-        """The scores cast by hand, by issue name and candidate ID. A part of whole options has that of the best."""
-        scores: dict[tuple[str, str], float] = {}
-        for option in sorted(self.scores.values(), key=lambda own: own.score):
-            scores |= dict.fromkeys(option.parts, option.score)
-        return scores | self.cast
-
     def favours(self, target: Target) -> bool:
         """Return whether the person chose a candidate, or scored it above neutral."""
         return target in self.marks and self.marks[target].mark.is_in_favour
 
-    def get_consent(self, target: Target, option: str = "") -> Consent:
-        """Return the limits despite which the person accepts a candidate, alone or in the option with this ID."""
-        consent = self._consents.get(target, NO_CONSENT)
-        if option in self.scores:
-            return Consent.join([consent, self.scores[option].consent])
-        return consent
+    def get_consent(self, target: Target) -> Consent:
+        """Return the limits despite which the person accepts a candidate."""
+        return self._consents.get(target, NO_CONSENT)
 
     def list_unaccepted(self, target: Target, rating: Rating) -> frozenset[str]:
         """Return the evidence IDs of the limits in the twin's `rating` that `get_consent` does not cover."""
@@ -134,7 +112,7 @@ class OwnVote:
 
     def has_missed(self, target: Target) -> bool:
         """Return whether the person has voted, but only before this came onto the ballot."""
-        ratings = [*self.scores.values(), *(own for own in self.marks.values() if own.mark.is_rating)]
+        ratings = [own for own in self.marks.values() if own.mark.is_rating]
         if not ratings or (target in self.marks and self.marks[target].origin is None):
             return False
         return not any(self._log.was_shown(own.evidence_id, target, self._version) for own in ratings)
@@ -172,7 +150,7 @@ class OwnVote:
     def _read(self, submissions: Submissions) -> list[OwnMark]:
         """Replay the person's votes and answers, and return the marks that nothing has replaced, oldest first.
 
-        This also sets `scores`, `unseen_times` and `removed_vetoes`.
+        This also sets `unseen_times` and `removed_vetoes`.
         """
         standing: list[OwnMark] = []
         for id, submission in submissions.get_own(self.person).items():
@@ -187,14 +165,12 @@ class OwnVote:
                     new = list(self._follow_marks(id, submission))
                     marked = {own.mark.target for own in new}
                     standing = [own for own in standing if self._outlasts_vote(own, marked)] + new
-                    self.scores = {key: own for key, own in self.scores.items() if self._keeps_score(own, marked)}
-                    self._add_scores(id, submission)
+                    self._note_edits_since(id)
                 case CandidateAnswer(question=question):
                     standing = [own for own in standing if own.question != question]
                     standing += self._follow_marks(id, submission)
                 case Left() | Removed(discards_vetoes=True):
                     standing = []
-                    self.scores = {}
                     self.unseen_times = set()
                     self._missed_drops = False
                     self.removed_vetoes = {}
@@ -210,10 +186,6 @@ class OwnVote:
         if own.mark.target in marked or (own.mark.is_rating and own.mark.score >= REFUSED_BELOW):
             return False
         return self._may_bind(own.mark.target)
-
-    def _keeps_score(self, own: OwnScore, marked: set[Target]) -> bool:
-        """Return whether an option's score outlasts a new vote: it may be a veto, and no part is `marked` anew."""
-        return own.score < REFUSED_BELOW and marked.isdisjoint(own.parts) and any(map(self._may_bind, own.parts))
 
     def _may_bind(self, target: Target) -> bool:
         """Return whether a no to the candidate may be a veto, as for a time or a task.
@@ -266,13 +238,8 @@ class OwnVote:
                 yield Mark(issue=issue, candidate=candidate, says="impossible")
 
     def _drop_implied(self, standing: list[OwnMark], id: str, submission: Vote | CandidateAnswer) -> list[OwnMark]:
-        """Return the marks without the implied vetoes of what a submission marks anew, or accepts in a whole option."""
+        """Return the marks without the implied vetoes of what a submission marks anew."""
         targets = {mark.target for mark in submission.marks}
-        if isinstance(submission, Vote):
-            for option, score in submission.scores.items():
-                if score > NO_OPINION:
-                    targets |= self._log.options[option].parts
-
         changed = {*targets, *map(self._compare_since(id).identify, targets)}
         return [own for own in standing if not own.is_implied or changed.isdisjoint((own.mark.target, own.origin))]
 
@@ -289,23 +256,12 @@ class OwnVote:
         is_own_task = listing.issue.subject_kind == "task" and listing.issue.commits(self.person, listing.candidate)
         return mark.says == "impossible" or (mark.score < REFUSED_BELOW and (listing.is_time or is_own_task))
 
-    def _add_scores(self, id: str, vote: Vote) -> None:
-        """Take in a vote's scores of whole options, and note the times and reversals that came after it."""
+    def _note_edits_since(self, id: str) -> None:
+        """Note the times and reversals that came after the vote with this ID."""
         diff = self._compare_since(id)
         self.unseen_times = {listing.target for listing in diff.added.values() if listing.is_time}
         changed = (*diff.added.values(), *diff.removed.values())
         self._missed_drops = any(listing.candidate.given_up for listing in changed)
-
-        for option_id, score in vote.scores.items():
-            option = self._log.options[option_id]
-            consent = NO_CONSENT
-            if score > NO_OPINION:
-                consent = Consent.join(self._log.find_vote_consent(id, part) for part in option.parts)
-            if option.parts.isdisjoint(diff.removed):
-                self.scores[option.id] = OwnScore(score, id, option.parts, consent)
-            elif score < REFUSED_BELOW:
-                heir = _replace_removed(option, diff)
-                self.scores[heir.id] = OwnScore(score, id, heir.parts, consent)
 
     def _add_current(self, own: OwnMark) -> None:
         """Take in a mark that was made on this very candidate, with its score and its consent."""
@@ -353,18 +309,3 @@ def _list_refused(vote: Vote, listings: Mapping[Target, Listing]) -> Iterator[Ta
             if issue.declines(chosen) or chosen.attributes.stands_for == "none":
                 rivals = ((issue.name, candidate.id) for candidate in issue.candidates)
                 yield from (rival for rival in rivals if rival not in marked)
-
-
-def _replace_removed(option: Option, diff: IssueDiff) -> Option:
-    """Return an option with each removed part replaced by one that inherits its vetoes, if there is one."""
-    choices = []
-    for choice in option.choices:
-        issue = choice.issue
-        candidates = []
-        for candidate in choice.candidates:
-            target = choice.issue, candidate.id
-            heirs = diff.list_heirs(target) if target in diff.removed else []
-            issue, id = heirs[0] if heirs else target
-            candidates.append(candidate.replace(id=id))
-        choices.append(Choice(issue=issue, candidates=tuple(candidates)))
-    return make_option(choices)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from parley.options import Goal, Option
+from parley.options import Goal
 from parley.rooms.ballots import Rating
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer, Vote
@@ -15,7 +15,6 @@ class VoteLesson:
 
     Attributes:
         proposal: The room's question, with the issues and their candidates.
-        options: The complete answers on the ballot. They map the option IDs in a vote's `scores` to candidates.
         expected: The ratings on the twin's ballot, by issue name and candidate ID. Empty if it has cast none.
         why: The person's reason.
         replaced: Their earlier vote, which this one ends.
@@ -23,7 +22,6 @@ class VoteLesson:
 
     given: Vote | CandidateAnswer
     proposal: RoomQuestion
-    options: Sequence[Option]
     expected: Mapping[tuple[str, str], Rating]
     why: str = ""
     replaced: Vote | None = None

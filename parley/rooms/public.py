@@ -173,7 +173,7 @@ class GridCell(Public):
 
 
 class GridRow(Public):
-    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole.
+    """One row of the ballot, with its `votes` by person ID.
 
     If it is `ruled_out`, it is not possible for somebody, who is not named.
     """

@@ -46,7 +46,6 @@ class Vote(Value):
     """A person's own vote. It replaces their earlier one.
 
     Attributes:
-        scores: From 0 to 5, for whole options, by ID.
         proposed: New candidates, by issue name.
         version: How often the issues had been edited when it was cast. None: it is about the latest ones.
         is_delayed: It waited for a seat. It ends no veto, because the twin may have learned of one meanwhile.
@@ -57,7 +56,6 @@ class Vote(Value):
     version: int | None = None
     is_delayed: bool = False
     marks: tuple[Mark, ...] = ()
-    scores: Mapping[str, float] = Field(default_factory=dict)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 

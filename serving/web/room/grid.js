@@ -12,22 +12,18 @@ export function renderGrid(state) {
   const voters = state.grid.voters.filter((uid) => state.grid.rows.some(({ votes }) => votes[uid]));
   if (!voters.length) return null;
 
-  // A combination, or the mediator's proposal, is agreed to as a whole. Its row then stands for its parts.
-  const whole = state.grid.rows.find(({ issue, option }) => !issue && option === state.result?.winner?.id);
-  const rows = state.grid.rows
-    .filter(({ votes }) => !whole || Object.keys(votes).length > 0)
-    .map((row) => (whole ? addAgreements(row, whole, state) : row));
+  const { rows } = state.grid;
   const hasGaps = rows.some(({ votes }) => voters.some((uid) => !votes[uid]));
   const heads = ["Option", ...voters.map(state.name)].map((title) => h("th", { scope: "col" }, title));
   /** @param {Api.GridRow} row */
   const renderRow = (row) => {
-    const outcome = whole && row !== whole ? "" : describeOutcome(row, state);
+    const outcome = describeOutcome(row, state);
     const mark = row.ruled_out ? tag("Ruled out", "bad") : outcome && tag(outcome, "chosen");
     const totals = h("small", mark && [mark, " "], describeCounts(row));
     return h(
       "tr",
       { class: outcome && "winner" },
-      h("th", { scope: "row" }, row === whole ? h("b", "The proposal") : describeRow(row, state), totals),
+      h("th", { scope: "row" }, describeRow(row, state), totals),
       voters.map((uid) => renderCell(row.votes[uid])),
     );
   };
@@ -47,16 +43,6 @@ export function renderGrid(state) {
   );
 }
 
-/**
- * A yes to the whole is a yes to each chosen option that the person has not marked.
- * @param {Api.GridRow} row @param {Api.GridRow} whole @param {Room} state
- */
-function addAgreements(row, whole, state) {
-  if (row === whole || row.option === OWN_ROW || !describeOutcome(row, state)) return row;
-  const added = Object.entries(whole.votes).filter(([uid, { answer }]) => answer === "yes" && !row.votes[uid]);
-  return { ...row, votes: { ...row.votes, ...Object.fromEntries(added) }, yes: row.yes + added.length };
-}
-
 /** @param {Api.GridRow} row @param {Room} state */
 function describeRow({ issue, option, label }, { issues, config }) {
   const candidate = issues.find(({ name }) => name === issue)?.candidates.find(({ id }) => id === option);
@@ -72,8 +58,6 @@ function describeOutcome({ issue, option }, { result, status, issues }) {
   const winner = result?.winner;
   if (!winner || (status === "open" && result.outcome === "tied")) return "";
   const mark = status === "closed" ? "Chosen" : "Leads";
-  if (!issue) return option === winner.id ? mark : "";
-
   const chosen = winner.choices.find((choice) => choice.issue === issue)?.candidates ?? [];
   if (chosen.some(({ id, listed_id }) => (listed_id ?? id) === option)) return mark;
   if (option !== OWN_ROW) return "";

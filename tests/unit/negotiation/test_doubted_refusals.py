@@ -2,7 +2,6 @@
 
 import pytest
 
-from negotiation.people.ballot_paper import BallotPaper
 from parley.rooms.results import Result
 from parley.rooms.submissions import ProfileChanged
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
@@ -72,14 +71,3 @@ async def test_choosing_no_vetoes_a_suspected_yes() -> None:
     harness = await open_room(issues=[question])
     await harness.submit(harness.paper.parse_vote("ana", "no", {}))
     assert name_winner(await harness.room(UNSURE, *FANS).run()) != "yes"
-
-
-async def test_no_to_a_whole_option_vetoes_it() -> None:
-    harness = await open_room(issues=[DISH, issue("drink", "tea")])
-    count = (await harness.history()).current
-    leader = count.result.winner
-    paper = BallotPaper(harness.paper.issues, count.options)
-    await harness.submit(paper.parse_vote("ana", None, {leader.id: 0}))
-
-    result = await harness.room(UNSURE, *FANS).run()
-    assert ("dish", "rice") in result.winner.parts

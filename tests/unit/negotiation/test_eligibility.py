@@ -64,7 +64,8 @@ async def test_no_procedure_elects_a_typed_abstention(terms: dict[str, str]) -> 
 async def test_only_the_lowest_scores_refuse(issues: list[dict[str, Any]], score: int, has_winner: bool) -> None:
     poll = await Poll.open(*issues)
     paper = await poll.group.get_paper(poll.room)
-    votes = [paper.parse_vote(person, None, {option.id: score for option in paper.options}) for person in PEOPLE[:3]]
+    scores = {candidate.label: score for issue in paper.issues for candidate in issue.candidates}
+    votes = [paper.parse_vote(person, None, scores) for person in PEOPLE[:3]]
     assert bool((await poll.group.submit(poll.room, *votes)).winner) == has_winner
 
 

@@ -102,7 +102,10 @@ async def test_reopening_counts_a_constraint_against_the_earlier_vote(group: Gro
     assert not (await check(group, room)).is_news(conflict.keys)
     await import_appointment(group)
     assert (await check(group, room)).is_news(conflict.keys)
-    await group.submit(room, Reopened(person="ana"))
+    assert "rice" in (await group.submit(room, Reopened(person="ana"))).winner.label
+    for person in ("ana", "ben"):
+        if (await group.get_history(room)).status == "open":
+            await vote(group, room, person, SUNDAY["label"], "rice")
     assert "rice" in (await group.read(room, "ana")).winner
     assert await check(group, room) is None
 

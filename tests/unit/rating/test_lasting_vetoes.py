@@ -109,11 +109,14 @@ async def test_the_ballot_preselects_no_yes_that_would_lift_a_new_veto() -> None
     assert await read_form(group, room) == {"Curry": "no", "Pizza": "if_need_be"}
 
 
-async def test_a_refusal_outweighs_the_score_of_a_whole_option() -> None:
+async def test_a_refusal_outweighs_the_choice_of_a_combination_which_takes_no_score() -> None:
     group = await Group.create(vera="", omar="I love curry.")
     place = IssueRequest(name="place", options=(OptionRequest(label="Garden"),))
     room = await group.decide(issues=(*build_menu(), place))
-    vote = (await group.get_paper(room)).parse_vote("vera", None, {"Curry · Garden": 5})
+    paper = await group.get_paper(room)
+    with pytest.raises(RequestError, match="combines several options"):
+        paper.parse_vote("vera", None, {"Curry · Garden": 5})
+    vote = paper.parse_vote("vera", "Curry · Garden", {})
     refusal = Mark(issue="dinner", candidate="curry", says="impossible")
     answer = CandidateAnswer(person="vera", question="q", marks=(refusal,))
     assert summarise(await group.submit(room, vote, answer)) == ("Pizza · Garden", False)
@@ -202,19 +205,6 @@ async def test_a_time_that_is_added_again_inherits_only_a_no_that_stands(changes
     await edit(group, room, list_options(first, second, name="day"))
     await vote(group, room, "omar", {first: 5, second: 3})
     assert summarise(await vote(group, room, "ida", {first: 5, second: 3}))[0] == winner
-
-
-async def test_a_no_to_a_whole_option_stays_with_its_time() -> None:
-    first = "16 March 2030"
-    second = "17 March 2030"
-    group = await Group.create(vera="", omar="", ida="")
-    issues = (*list_options(first, second, name="day"), *list_options("Rice"))
-    room = await group.decide(issues=issues, wait_for_people=True)
-    await vote(group, room, "vera", {f"{first} · Rice": 0})
-    await edit(group, room, (*list_options(second, name="day"), *list_options("Rice")))
-    await edit(group, room, issues)
-    await vote(group, room, "omar", {first: 5, second: 3, "Rice": 3})
-    assert summarise(await vote(group, room, "ida", {first: 5, second: 3, "Rice": 3}))[0] == f"{second} · Rice"
 
 
 async def test_a_no_to_a_time_outlasts_a_partial_vote_and_a_new_label_but_not_a_new_day() -> None:
