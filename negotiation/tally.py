@@ -225,8 +225,9 @@ class _Teller:
 
         if unknowns:
             worst_case = self._count_options(turn_against(winner, unknowns, opinions), [contest.inputs.pool])
-            rival = find_winner(worst_case).winner
-            if rival is None or rival.id != winner.id:
+            ending = find_winner(worst_case)
+            still_wins = ending.winner is not None and winner.id in (ending.winner.id, *ending.drawn)
+            if not still_wins:
                 return set(unknowns)
         return collect_unknown_owners(winner, opinions)
 

@@ -32,6 +32,7 @@ async def score(poll: Poll, person: str, **scores: float) -> None:
     ("ana", "ben", "asked"),
     [
         pytest.param((5, 3), (5, 3), [], id="a majority"),
+        pytest.param((5, 0), (3, 3), [], id="at worst a tie"),
         pytest.param((5, 2), (3, 4), ["cem"], id="a casting vote"),
     ],
 )
