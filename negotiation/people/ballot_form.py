@@ -17,8 +17,6 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
-CardAnswer = Literal[BallotAnswer, "cannot"]
-"""A "no" can be outvoted, unless the option may break a limit. "cannot" is a veto."""
 type Ratings = Mapping[tuple[str, str], Rating]
 """A twin's ratings by issue name and candidate ID."""
 
