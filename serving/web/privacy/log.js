@@ -40,6 +40,7 @@ function renderItem(item, project) {
   const asker = asked_by && `${brief ? "asked" : "opened"} by ${asked_by}`;
   const others = !brief && audience_names.length > 0 && `with ${formatNames(audience_names)}`;
   const lacksWords = brief ? !words.said.length : !item.question; // They were erased, or 0.3.0 kept none.
+  const isSilent = lacksWords ? !named.length : !(words.said.length || words.has_hidden);
   return h(
     ".stack.disclosed",
     renderTitle(item),
