@@ -29,7 +29,7 @@ SLOW_FOLDERS = ("tests/architecture/", "tests/e2e/", "tests/integration/")
 FUZZED_FOLDERS = ("tests/unit/parsers/", "tests/unit/ingestion/", "tests/unit/extraction/")
 """Their Hypothesis tests are left to `make test-slow` too."""
 
-SHARED_SERVERS = ("server", "ingestion_env", "ray_startup")
+SHARED_SERVERS = ("server", "ingestion_env", "keyless_server", "ray_startup")
 """Fixtures of tests/e2e/conftest.py: servers that many files share.
 
 In alphabetical order within a group, so that a test of two servers is sorted between the tests of each.
@@ -38,7 +38,7 @@ In alphabetical order within a group, so that a test of two servers is sorted be
 MAX_CORES = 5
 """More would only wait for the longest group."""
 
-GROUPS = ("ray and ingestion servers", "main server", "journeys", "stores", "")
+GROUPS = ("other servers", "main server", "journeys", "stores", "")
 """In the order in which workers take them (`--no-loadscope-reorder`), longest first; "": each file is a group."""
 
 
@@ -52,7 +52,7 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
 def get_group(item: pytest.Item) -> str:
     """Return which of `GROUPS` a test belongs to."""
     if servers := list_shared_servers(item):
-        return "main server" if servers == ["server"] else "ray and ingestion servers"
+        return "main server" if servers == ["server"] else "other servers"
     if item.nodeid.startswith("tests/journeys/"):
         return "journeys"
     if item.nodeid.startswith("tests/contracts/") or {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())}:

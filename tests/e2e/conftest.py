@@ -1,9 +1,9 @@
 """Servers that many tests share. Each runs from the first test that needs it to the last."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -18,6 +18,7 @@ from tests.e2e.selftests import TOKENS_PER_DAY
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
+from tests.fakes.scripted import ScriptedEndpoint
 from tests.mail import MailServer
 
 RUNTIME = {} if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
@@ -36,20 +37,56 @@ def mail() -> Iterator[MailServer]:
 
 
 @pytest.fixture(scope="session")
-def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
-    """The server for tests of the API and the page."""
-    settings = RUNTIME | NO_ENTITIES | NO_COMPACTION | mail.env
+def llm_endpoint() -> Iterator[ScriptedEndpoint]:
+    with ScriptedEndpoint() as endpoint:
+        yield endpoint
+
+
+@pytest.fixture
+def llm(llm_endpoint: ScriptedEndpoint) -> Iterator[ScriptedEndpoint]:
+    """The LLM of `server`, with the scenarios, faults and calls of this test alone."""
+    llm_endpoint.reset()
+    yield llm_endpoint
+    llm_endpoint.reset()
+
+
+@contextmanager
+def _run_shared_server(state: Path, settings: dict[str, str]) -> Generator[RunningServer]:
+    settings = RUNTIME | NO_ENTITIES | NO_COMPACTION | settings
     settings |= {"PARLEY_ROOM__VOTING_RULES": "examples.studies.nash:nash_product"}
     with (
         google_api({"primary": Calendar("Main")}) as google,
-        running_server(tmp_path_factory.mktemp("server"), **settings, **google_environment(google)) as server,
+        running_server(state, **settings, **google_environment(google)) as server,
     ):
+        yield server
+
+
+@pytest.fixture(scope="session")
+def server(
+    tmp_path_factory: pytest.TempPathFactory, mail: MailServer, llm_endpoint: ScriptedEndpoint
+) -> Iterator[RunningServer]:
+    """The server for tests of the API and the page. It has the scripted `llm`."""
+    with _run_shared_server(tmp_path_factory.mktemp("server"), mail.env | llm_endpoint.environment) as server:
         yield server
 
 
 @pytest.fixture(scope="session")
 def client(server: RunningServer) -> Iterator[ApiClient]:
     client = ApiClient.at(server.url)
+    yield client
+    client.http.close()
+
+
+@pytest.fixture(scope="session")
+def keyless_server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
+    """Only for tests of what Parley does without an LLM."""
+    with _run_shared_server(tmp_path_factory.mktemp("keyless"), mail.env) as server:
+        yield server
+
+
+@pytest.fixture(scope="session")
+def keyless_client(keyless_server: RunningServer) -> Iterator[ApiClient]:
+    client = ApiClient.at(keyless_server.url)
     yield client
     client.http.close()
 

@@ -1,0 +1,144 @@
+"""The scripted LLM as a `ChatModel`, and behind a local OpenAI-compatible endpoint."""
+
+import json
+from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
+from dataclasses import fields
+from typing import Any, override
+
+from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error, find_schema_name
+from parley.errors import LlmRefusal, LlmUnavailable
+from parley.ports import ChatMessage
+from parley.records import Value
+from tests.fakes.scripted import mediator, reading, twin
+from tests.fakes.scripted.scenario import Call, Scenario
+
+_JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
+    None: twin.chat,
+    "ExtractionResponse": reading.extract,
+    "QuestionOutput": reading.parse_question,
+    "WrittenFacts": lambda _, scenario: scenario.plan_facts,
+    "OpenQuestions": mediator.ask_openly,
+    "MediatorText": mediator.make_move,
+    "Judgements": twin.rate_options,
+    "CheckedProposal": twin.check_proposal,
+    "Speech": twin.speak,
+    "OpenAnswers": twin.answer_openly,
+    "EntryShortlist": twin.shortlist,
+    "InquiryReply": twin.answer_inquiry,
+    "OccasionFits": twin.judge_occasions,
+    "DetectedCommand": twin.read_command,
+    "SelectedTargets": twin.select_targets,
+    "ToldOutcome": lambda call, _: {"reply": " ".join(call.data["receipts"])},
+}
+_FIXED: dict[str | None, object] = {
+    "Consolidation": {"ends": [], "repeats": [], "categories": []},
+    "ComparedViews": {"points": [], "unrelated": []},
+    "EntityResponse": {"texts": []},
+    "Ideas": {"ideas": [], "lacking": [], "group_question": ""},
+    "WrittenSearches": {"searches": []},
+    "WrittenSummary": {"summary": "They chatted with their twin.", "citations": [1]},
+    "WrittenValues": {"values": []},
+}
+
+
+class ScriptedLlm:
+    """Answers every job. It keeps no state of a room, so a repeated request gets the same answer.
+
+    Attributes:
+        calls: All requests so far.
+        refused: Its content filter rejects each request that has these words.
+        unavailable_for: The schemas for which it is down. None is the chat, and "*" is all.
+    """
+
+    def __init__(self, *scenarios: Scenario) -> None:
+        self.scenarios = list(scenarios)
+        self.calls: list[Call] = []
+        self.refused: str | None = None
+        self.unavailable_for: set[str | None] = set()
+
+    def play(self, scenario: Scenario) -> None:
+        """Add a scenario. Where it says anything, it overrides the earlier ones."""
+        self.scenarios.append(scenario)
+
+    def reset(self) -> None:
+        ScriptedLlm.__init__(self)
+
+    def list_prompts(self, schema: str | None, containing: str = "") -> list[str]:
+        return [call.prompt for call in self.calls if call.schema == schema and containing in call.prompt]
+
+    def has_seen(self, words: str) -> bool:
+        return any(words in call.prompt for call in self.calls)
+
+    def write(self, call: Call) -> str:
+        """Record a request and answer it. Raises the `LlmError` that a test has asked for."""
+        self.calls.append(call)
+        if self.unavailable_for & {call.schema, "*"}:
+            raise LlmUnavailable("The LLM is down.")
+        if self.refused and self.refused in call.prompt:
+            raise LlmRefusal("Filtered.")
+
+        scenario = _merge([scenario for scenario in self.scenarios if scenario.is_for(call)])
+        answer = scenario.answers.get(call.schema)
+        if callable(answer):
+            answer = answer(call)
+        if answer is None:
+            answer = _JOBS[call.schema](call, scenario) if call.schema in _JOBS else _FIXED[call.schema]
+        return answer if isinstance(answer, str) else json.dumps(answer, ensure_ascii=False)
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        turns = [message.content for message in messages if message.role == "user"]
+        return self.write(Call(schema.__name__ if schema else None, turns))
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        yield await self.complete(messages)
+
+
+class ScriptedEndpoint(ScriptedLlm, LocalEndpoint):
+    """Serves inside a `with` block. Start a server with its `environment`."""
+
+    def __init__(self, *scenarios: Scenario) -> None:
+        ScriptedLlm.__init__(self, *scenarios)
+        LocalEndpoint.__init__(self)
+
+    @property
+    @override
+    def environment(self) -> dict[str, str]:
+        return super().environment | {"PARLEY_MODEL__NAME": "scripted"}
+
+    @override
+    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
+        call = read_call(request)
+        try:
+            answer = self.write(call)
+        except LlmUnavailable:
+            return build_error(500, "The LLM is down.")
+        except LlmRefusal:
+            return build_error(400, "Filtered.")
+
+        read = len(json.dumps(request["messages"])) // 4
+        written = len(answer) // 4
+        usage = {"prompt_tokens": read, "completion_tokens": written, "total_tokens": read + written}
+        return build_completion(request, answer, usage)
+
+
+def read_call(request: Mapping[str, Any]) -> Call:
+    """Convert the body of a chat completion."""
+    turns = []
+    for message in request["messages"]:
+        if message["role"] == "user":
+            content = message["content"]
+            turns.append(content if isinstance(content, str) else "".join(part["text"] for part in content))
+    return Call(find_schema_name(request), turns)
+
+
+def _merge(scenarios: Sequence[Scenario]) -> Scenario:
+    """Join the mappings of the scenarios. Of anything else, take the last that is given."""
+    merged: dict[str, Any] = {}
+    for scenario in scenarios:
+        for name in (field.name for field in fields(Scenario)):
+            value = getattr(scenario, name)
+            if isinstance(value, Mapping):
+                merged[name] = {**merged.get(name, {}), **value}
+            elif value:
+                merged[name] = value
+    return Scenario(**merged)

@@ -1,0 +1,88 @@
+"""What a test tells the scripted LLM, and what it can read back."""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+type Json = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Call:
+    """A request. `schema` names the type of its answer, and is None in a chat. `turns` are the user's messages."""
+
+    schema: str | None
+    turns: Sequence[str]
+
+    @property
+    def prompt(self) -> str:
+        return "\n".join(self.turns)
+
+    @property
+    def data(self) -> Json:
+        """The input of a job that gets a JSON object. Otherwise it is empty."""
+        return json.loads(self.turns[0]) if self.turns[0].startswith('{"') else {}
+
+    @property
+    def texts(self) -> str:
+        """What an extraction is to read, without the context around it."""
+        return "\n".join(re.findall(r"<text[^>]*>(.*?)</text>", self.turns[0], re.DOTALL))
+
+
+def entry(kind: str, object: str | None = None, audience: str = "group", **fields: object) -> Json:
+    """Describe what is extracted from a sentence. Its `wording` is that sentence, unless it is given."""
+    return {"kind": kind, "audience": audience, **({"object": object} if object else {}), **fields}
+
+
+@dataclass(frozen=True)
+class Move:
+    """What the mediator answers once its briefing has the words `when`. Of several such moves, it makes the last.
+
+    Attributes:
+        decision: By default the headline. Without either, the move only asks.
+        facts: As in `WrittenFacts`, with members by name.
+        ask_twins: Private questions to all twins. They come first, and then the rest of the move.
+        ask_people: By a member's name, a private question, or a question and the sentence that it asks to tell.
+    """
+
+    headline: str = ""
+    decision: str = ""
+    explanation: str = ""
+    when: str = ""
+    picks: Sequence[str] = ()
+    replaces: Sequence[int] = ()
+    facts: Json = field(default_factory=dict)
+    ask_twins: Sequence[str] = ()
+    ask_people: Mapping[str, str | tuple[str, str]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Scenario:
+    """A story for the scripted LLM. What it leaves out gets a default.
+
+    Attributes:
+        question: Words of the question or plan that it is for. Prompts about another do not get it.
+        sentences: What is extracted from each: an `entry`, or a list of any number.
+        issues: The parsed question, as in `QuestionOutput`.
+        open_questions: What the mediator asks all twins in public.
+        strikes: Twins strike each line that has any of these words.
+        plan_facts: What is read from a planner's text, as in `WrittenFacts`.
+        replies: The answer to a chat message that has these words, with its citations and tags.
+        answers: By schema, any other answer, or a function of the `Call` that gives it. None stands for the default.
+    """
+
+    question: str = ""
+    sentences: Mapping[str, Json | list[Json]] = field(default_factory=dict)
+    issues: Sequence[Json] = ()
+    open_questions: Sequence[str] = ()
+    moves: Sequence[Move] = ()
+    strikes: Sequence[str] = ()
+    plan_facts: Json = field(default_factory=dict)
+    replies: Mapping[str, str] = field(default_factory=dict)
+    answers: Mapping[str | None, Any] = field(default_factory=dict)
+
+    def is_for(self, call: Call) -> bool:
+        asked = call.data.get("question") or call.data.get("plan")
+        return not asked or self.question in str(asked)

@@ -1,0 +1,166 @@
+"""The scripted twin. An entry bears on a text if the two share a word."""
+
+import json
+import re
+from collections.abc import Mapping
+
+from tests.fakes.scripted.scenario import Call, Json, Scenario
+
+_DATE = re.compile(r"^\d{4}-\d\d-\d\d: ")
+_AGAINST = re.compile(r"dislike|hate|disagree|avoid|against", re.IGNORECASE)
+_FOR_CODE = re.compile(r"\d|(?:mon|tues|wednes|thurs|fri|satur|sun)day", re.IGNORECASE)
+_COMMON = {"the", "and", "for", "not", "you", "are", "can", "our", "thi", "with", "that", "what", "like", "love", "who"}
+_COMMON |= {"have", "doe", "any", "about", "from", "would", "cannot", "group", "best", "person", "each", "all", "ha"}
+_COMMANDS = {"forget": "forget", "undo": "undo", "keep private": "keep_private", "do not use": "do_not_use"}
+
+
+def _list_words(text: str) -> set[str]:
+    return {word.removesuffix("s") for word in re.findall(r"[^\W\d]{3,}", text.lower())} - _COMMON
+
+
+def _find_bearing(lines: Mapping[str, str], text: str) -> list[int]:
+    words = _list_words(text)
+    return [int(number) for number, line in lines.items() if _list_words(line) & words]
+
+
+def _say(lines: Mapping[str, str], numbers: list[int]) -> str:
+    return " ".join(_DATE.sub("", lines[str(number)]) for number in numbers)
+
+
+def _select_evidence(data: Json, kind: str) -> dict[str, str]:
+    """Return the lines of this kind, `entry` or `constraint`, by number."""
+    lines = {}
+    for number, fields in data.get("evidence", {}).items():
+        if line := fields.get(kind) or fields.get(f"open_{kind}"):
+            lines[number] = _DATE.sub("", line).partition(". Why: ")[0]
+    return lines
+
+
+def _weigh(data: Json, text: str) -> tuple[list[int], list[int]]:
+    """Return the numbers of the wishes for and against a text."""
+    wishes = _select_evidence(data, "entry")
+    bearing = _find_bearing(wishes, text)
+    against = [number for number in bearing if _AGAINST.search(wishes[str(number)])]
+    return [number for number in bearing if number not in against], against
+
+
+def _find_broken(data: Json, text: str) -> list[int]:
+    """Return the numbers of the limits that a text names. Times and sums are left to code."""
+    limits = _select_evidence(data, "constraint")
+    return _find_bearing({number: line for number, line in limits.items() if not _FOR_CODE.search(line)}, text)
+
+
+def rate_options(call: Call, _: Scenario) -> Json:
+    data = call.data
+    judgements = []
+    for number, option in data["options"].items():
+        text = " ".join(option.get(name, "") for name in ("text", "task", "details"))
+        supporting, opposing = _weigh(data, text)
+        broken = _find_broken(data, text)
+        judgement = {"options": [int(number)], "basis": "unknown", "rating": 2.5, "breaks": broken}
+        judgement["keeps"] = [limit for limit in option.get("check", ()) if limit not in broken]
+        if supporting or opposing:
+            rating = 0.5 if opposing else 4.5
+            judgement |= {"basis": "stated", "rating": rating, "supporting": supporting, "opposing": opposing}
+        judgements.append(judgement)
+    return {"judgements": judgements}
+
+
+def check_proposal(call: Call, scenario: Scenario) -> Json:
+    """Rate the headline, which is fine unless a wish is against it. A limit is broken by any line that names it."""
+    data = call.data
+    proposal = data.get("proposal", {})
+    supporting, against = _weigh(data, proposal.get("1", ""))
+    broken: dict[int, list[int]] = {}
+    for number, line in proposal.items():
+        for limit in _find_broken(data, line):
+            broken.setdefault(limit, []).append(int(number))
+
+    lines = proposal | data.get("questions_to_others", {})
+    return {
+        "rating": 1 if against or broken else 5 if supporting else 4,
+        "against": against,
+        "breaks": [{"evidence": limit, "lines": numbers} for limit, numbers in broken.items()],
+        "struck": [int(number) for number, line in lines.items() if any(words in line for words in scenario.strikes)],
+    }
+
+
+def speak(call: Call, _: Scenario) -> Json:
+    """Say the first entries in a position or an objection. In a conversation, say the next one at each turn."""
+    data = call.data
+    entries = data["entries"]
+    used = [int(number) for number in entries][:5]
+    if "conversation" in data:
+        said = sum("is_yours" in line for line in data["conversation"])
+        used = used[said : said + 1]
+    opening = "I object. " if "proposal" in data else ""
+    return {"text": opening + _say(entries, used), "used": used}
+
+
+def answer_openly(call: Call, _: Scenario) -> Json:
+    entries = call.data["entries"]
+    answers = []
+    for number, question in call.data["asked"].items():
+        if used := _find_bearing(entries, question):
+            answers.append({"question": int(number), "text": _say(entries, used), "used": used})
+    return {"answers": answers}
+
+
+def shortlist(call: Call, _: Scenario) -> Json:
+    """Pick the entries that answer the mediator's private questions. For a note or a brief, pick all."""
+    data = call.data
+    if "asked" in data:
+        return {"bearing": _find_bearing(data["entries"], " ".join(data["asked"]))}
+    return {"bearing": list(data["entries"])}
+
+
+def answer_inquiry(call: Call, _: Scenario) -> Json:
+    statements = call.data["statements"]
+    cites = _find_bearing(statements, call.data["question"])
+    return {"cites": cites, "answer": _say(statements, cites)}
+
+
+def judge_occasions(call: Call, _: Scenario) -> Json:
+    occasions = call.data["occasions"]
+    fitting = _find_bearing(occasions, call.data["question"])
+    return {"fits": [{"occasion": int(n), "applies": "yes" if int(n) in fitting else "no"} for n in occasions]}
+
+
+def _read_lines(context: str) -> dict[str, str]:
+    """Return the numbered JSON lines of a chat's context, each as its first text."""
+    lines = {}
+    for line in context.splitlines():
+        if line.startswith('{"id"'):
+            fields = json.loads(line)
+            number = str(fields.pop("id"))
+            lines[number] = str(next(iter(fields.values()), ""))
+    return lines
+
+
+def chat(call: Call, scenario: Scenario) -> str:
+    """Answer a question from the evidence that bears on it, or else from the first. Take note of anything else."""
+    message = call.turns[-1]
+    for words, reply in scenario.replies.items():
+        if words in message:
+            return reply
+    if message.lower().startswith(tuple(_COMMANDS)):
+        return "[command]"
+    if "?" not in message:
+        return "Noted. [statement]"
+
+    evidence = _read_lines(call.turns[0])
+    cited = _find_bearing(evidence, message) or [int(number) for number in evidence]
+    sentences = [f"{_say(evidence, [number]).rstrip('.')} [{number}]." for number in cited[:3]]
+    return " ".join(sentences or ["I do not know. [unknown]"]) + " [no statement]"
+
+
+def read_command(call: Call, _: Scenario) -> Json:
+    message = call.turns[-1]
+    for start, action in _COMMANDS.items():
+        if message.lower().startswith(start):
+            return {"command": {"action": action, "quote": message, "topic": message[len(start) :].strip()}}
+    return {"command": None}
+
+
+def select_targets(call: Call, _: Scenario) -> Json:
+    return {"ids": _find_bearing(_read_lines(call.turns[0]), call.turns[-1]), "certain": True}
