@@ -67,7 +67,7 @@ class ParleyUser(HttpUser):
         body = {"project": self.uid, "question": "What do we eat?", "participants": people, "issues": issues}
         with self.measure("room until result"):
             room = self.client.post("/rooms", json=body).json()["room_id"]
-            assert self.poll("/rooms/{id}", room, "result")["result"]["winner"], "nothing was decided"
+            assert self.poll("/rooms/{id}/details", room, "result")["result"]["winner"], "nothing was decided"
 
     def upload_note(self, text: str) -> None:
         """Upload a text and wait until it is ingested."""

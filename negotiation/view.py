@@ -345,6 +345,10 @@ class RoomView:
             ),
         )
 
+    def count_messages(self) -> int:
+        """Return how many messages the reader sees."""
+        return len(self._conversation)
+
     def label_options(self) -> dict[str, str]:
         """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
         issues = self._history.get_config(self._shown.round).proposal.issues

@@ -21,7 +21,7 @@ def is_upload_done(api: Client, upload: str) -> bool:
 
 def is_room_done(api: Client, room: str) -> bool:
     """Return whether a room has finished with a result."""
-    state = api.get_room(room)
+    state = api.get_room_details(room)
     return state.phase == "done" and state.result is not None
 
 
@@ -104,9 +104,9 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
 
 def _audit_votes(api: Client, accepted: AcceptedRequests, room: str) -> Iterator[str]:
     """Check that a room has a ballot of each participant, and has counted and journaled each vote once."""
-    state = api.get_room(room)
+    state = api.get_room_details(room)
     participants = state.people.participants
-    views = [api.get_room(room, person=uid).you for uid in participants]
+    views = [api.get_room_details(room, person=uid).you for uid in participants]
     ballots = [view.ballot for view in views if view.ballot]
     yield from _compare(f"ballot in {room} of", participants, (ballot.person for ballot in ballots))
 

@@ -67,7 +67,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     def hold_room(request: dict[str, Any]) -> None:
         """Open a room, and wait for its result."""
         room = team.send("open_room", **request)["room_id"]
-        while not team.send("get_room", id=room, wait_s=50)["result"]:
+        while not team.send("get_room_details", id=room, wait_s=50)["result"]:
             pass
 
     print_progress(f"holding {rooms:,} rooms")

@@ -10,7 +10,12 @@ from parley.settings import Settings
 from serving.api.conflicts import ASK_TO_REOPEN
 from serving.auth.sessions import issue_sign_in_link
 
+_NEEDS_DEBATE = "It needs a debate, and so an LLM. Like a vote, it reads and extends one room's stream."
 EXEMPT = {
+    **dict.fromkeys(
+        ("agree", "object_to_proposal", "request_pass", "follow_with_poll", "revise_plan", "put_plan_to_people"),
+        _NEEDS_DEBATE,
+    ),
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
     "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
@@ -41,6 +46,7 @@ def everyday(team: Team) -> None:
 
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
+    team.visit("get_room_details", id=room)
     team.visit("list_decisions")
     team.visit("list_notifications")
     team.visit("get_news")
@@ -107,7 +113,7 @@ def twin(team: Team) -> None:
     team.call("change_disclosure", mode="speak_for_me")
 
 
-def debate(team: Team) -> None:
+def poll(team: Team) -> None:
     """Take part in a room, close it and reopen it."""
     team.visit("preview_room", **team.write_room(*DISHES))
     room = _open_poll(team)
@@ -115,11 +121,9 @@ def debate(team: Team) -> None:
     team.visit("get_ballot", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
-    team.call("cast_vote", id=known, option="Pizza marinara")
-    team.visit("agree", id=known, option=team.call("get_room", id=known, wait_s=30)["result"]["id"])
+    team.visit("switch_mode", id=known, mode="poll")
 
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
-    team.visit("request_pass", id=room)
     team.visit("list_releases: in a room", room=room)
     team.visit("release_in_room", id=room, source="told")
     team.visit("correct_note", id=room, text="Anything quick will do.")
@@ -171,6 +175,10 @@ def planning(team: Team) -> None:
 
     team.visit("get_brief: topic", topic="dinner")
     team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
+
+    items = [{"label": dish} for dish in DISHES[:2]]
+    plan = team.visit("submit_plan", project=PROJECT, title=f"The {team.prose.make_word()} dinner", items=items)
+    team.call("change_room", id=plan["room_id"], cancelled=True)
 
     note = team.visit("add_context", text=team.prose.make_sentence())
     team.visit("erase_context", note=note["id"])
@@ -307,7 +315,7 @@ TOURS = (
     everyday,
     overview,
     twin,
-    debate,
+    poll,
     decision,
     planning,
     conversation,

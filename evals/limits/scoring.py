@@ -127,7 +127,7 @@ def _wait_for_result(server: TemporaryServer, room: str, after: int) -> dict[str
     """Wait until a room is done with a count whose number is above `after`, and return its result."""
 
     def fetch_result() -> dict[str, Any] | None:
-        state = server.call("GET", f"/rooms/{room}")
+        state = server.call("GET", f"/rooms/{room}/details")
         return state["result"] if state["phase"] == "done" and state["result"]["round"] > after else None
 
     return wait_until(fetch_result, "the room decides", 0.5)

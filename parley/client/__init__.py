@@ -18,10 +18,10 @@ class _Methods(Operations):
     wait_for_upload = Operations.get_upload.until(lambda upload: upload.done)
     """Poll an upload until each of its files has been ingested or has failed."""
 
-    wait_for_result = Operations.get_room.until(lambda room: room.phase == "done")
+    wait_for_result = Operations.get_room_details.until(lambda room: room.phase == "done")
     """Poll a room until its result includes all submitted votes and answers. It is final if `status` is closed."""
 
-    wait_for_room = Operations.get_room.until(lambda room: room.phase == "done" or room.status == "draft")
+    wait_for_room = Operations.get_room_details.until(lambda room: room.phase == "done" or room.status == "draft")
     """Poll a room until it has nothing to count. It may be a draft, or open for more answers."""
 
 

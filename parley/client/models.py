@@ -862,7 +862,7 @@ class GridCell(Model):
 
 
 class GridRow(Model):
-    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole.
+    """One row of the ballot, with its `votes` by person ID.
 
     If it is `ruled_out`, it is not possible for somebody, who is not named.
     """
@@ -1449,6 +1449,25 @@ class OwnReason(Model):
     evidence: parley.records.Evidence
 
 
+class OwnReport(Model):
+    """Your part in a room. Nobody else sees it."""
+
+    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
+    """Your own answer to the room as it stands."""
+    is_asked_again: bool
+    """You have answered an earlier version, but not this one."""
+    for_you: list[str]
+    """Your tasks, times and costs."""
+    twin: Literal["for", "neutral", "against", "impossible", "unknown"] | None
+    """What your twin makes of the proposal."""
+    reasons: list[str]
+    """Your entries that speak against it."""
+    objection: str
+    """A draft for you to edit and send."""
+    questions: list[ReportedQuestion]
+    ballot: ReportedBallot | None
+
+
 class OwnVeto(Model):
     """One of your vetoes. Nobody else learns whose it is. `evidence` is null if you vetoed in person."""
 
@@ -1506,6 +1525,20 @@ class PersonalFact(Model):
     type: Literal["fact"] = "fact"
     text: str
     attribute: str | None = None
+
+
+class PlanItem(Model):
+    """A feature, task, journey or meal."""
+
+    label: str
+    owner: str | None = None
+    """The name of who does the work."""
+    hours: float | None = None
+    """How long the work takes in all."""
+    start: datetime | None = None
+    """With `end`: when people must attend."""
+    end: datetime | None = None
+    price: parley.attributes.Price | None = None
 
 
 class Planner(Model):
@@ -2157,6 +2190,44 @@ class ReportSection(Model):
     """Why it is empty or incomplete, and what would fill it."""
 
 
+class ReportedBallot(Model):
+    """Your ballot in a poll."""
+
+    options: list[ReportedOption]
+    notice: str
+    """Who will see the vote. Always show it."""
+    version: int
+
+
+class ReportedMessage(Model):
+    """What somebody has said in a room."""
+
+    speaker: str
+    """Such as “Ana”, “Ana's twin” or “The mediator”."""
+    kind: str
+    """`position`, `question`, `reply`, `proposal`, `objection` or `comment`."""
+    text: str
+
+
+class ReportedOption(Model):
+    """One row of your ballot."""
+
+    option: str
+    answer: Literal["yes", "if_need_be", "no"] | None
+    twin_suggests: Literal["yes", "if_need_be", "no"] | None
+    caution: str
+
+
+class ReportedQuestion(Model):
+    """What you are asked in private. Answer it with POST /people/{uid}/answers."""
+
+    id: str
+    text: str
+    sentence: str
+    """What the others would be told, if it asks for your permission."""
+    answers: list[str]
+
+
 class RereadingOut(Model):
     """The imports that no LLM has read yet, and an estimate for reading them."""
 
@@ -2224,6 +2295,69 @@ class RoomReleaseOut(Model):
 
     notice: str | None
     """Why the room's debate is not held again. Show it to the person."""
+
+
+class RoomReport(Model):
+    """Where a room stands. GET /rooms/{id}/details has all the rest."""
+
+    room_id: str
+    project: str
+    title: str
+    question: str
+    mode: Literal["debate", "poll"]
+    status: Literal["draft", "open", "closed", "cancelled", "counting"]
+    """`counting`: the twins are at work, so read it again."""
+    result: str
+    """The decision or what leads, and how firm it is, in words."""
+    outcome: (
+        Literal[
+            "decided",
+            "decided_by_few",
+            "tied",
+            "no_opinion",
+            "no_candidates",
+            "all_vetoed",
+            "none_acceptable",
+            "no_quorum",
+            "incomplete",
+            "failed",
+            "cancelled",
+        ]
+        | None
+    )
+    """Set once the room has closed."""
+    winner: str | None
+    """The label of what has won or, in a poll, leads."""
+    provisional: bool
+    """It may not be possible for somebody."""
+    best_guess: bool
+    """It may change if people answer."""
+    closes_at: datetime | None
+    proposal: ShownProposal | None
+    """That of a debate or a plan."""
+    agreed: list[str]
+    """The IDs of those who have agreed to it in person."""
+    objections: list[ReportedMessage]
+    """What was said in reply to it."""
+    impossible: list[ImpossibleLine]
+    """The lines of a plan that break a limit."""
+    is_under_review: bool
+    """It is a plan that has yet to be put to the people."""
+    has_failed: bool
+    """No proposal came about. Ask for a pass, or hold a poll."""
+    next_pass_at: datetime | None
+    """When the twins will debate what is new."""
+    record: list[RecordSection]
+    """The reasons for a poll's result."""
+    votes: list[str]
+    """Those cast by hand in a public poll, by option."""
+    timeline: list[DatedTask]
+    """A poll's tasks, if they have dates."""
+    conversation: list[ReportedMessage]
+    """The latest 50 messages, oldest first."""
+    message_count: int
+    you: OwnReport | None
+    """Null unless you take part."""
 
 
 class RoomState(Model):

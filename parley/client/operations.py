@@ -146,7 +146,9 @@ class Operations:
         """Create a person, or update their name, aliases and time zone."""
 
     @operation("POST", "/people/{uid}/answers")
-    def answer_question(self, uid: str, *, question: str, answer: str) -> models.SubmissionOut:
+    def answer_question(
+        self, uid: str, *, question: str, answer: str, tell_group: bool = NOT_GIVEN
+    ) -> models.SubmissionOut:
         """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
         Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
@@ -364,6 +366,24 @@ class Operations:
         and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
         is connected already keeps its configuration, and is only fetched now. Without `release_to`, it keeps
         its releases, and a new one has none.
+        """
+
+    @operation("POST", "/plans", headers=["idempotency_key"])
+    def submit_plan(
+        self,
+        *,
+        title: str,
+        project: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        text: str = NOT_GIVEN,
+        items: Sequence[models.PlanItem] = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+    ) -> models.RoomOut:
+        """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
+
+        GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM, the room is instead a
+        poll that waits for people, with a yes or no for each of at most eight `items`. Repeating a request with
+        the same `Idempotency-Key` returns the same room.
         """
 
     @operation("GET", "/projects/{id}")
@@ -667,11 +687,11 @@ class Operations:
     def delete_room(self, id: str) -> models.ErasureReceipt:
         """Erase a room with its ballots, debate and results."""
 
-    @operation("GET", "/rooms/{id}", query=["as_of", "person", "wait_s"])
+    @operation("GET", "/rooms/{id}", query=["person", "wait_s", "seen"])
     def get_room(
-        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
-    ) -> models.RoomState:
-        """Get a room's status, options, conversation, result and record."""
+        self, id: str, *, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN, seen: int | None = NOT_GIVEN
+    ) -> models.RoomReport:
+        """Get a room's status, its conversation, its proposal or its poll's result, and your own part."""
 
     @operation("PATCH", "/rooms/{id}")
     def change_room(
@@ -698,10 +718,10 @@ class Operations:
         """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
 
     @operation("PUT", "/rooms/{id}/agreements/{uid}")
-    def agree(self, id: str, uid: str, *, option: str) -> models.SubmissionOut:
+    def agree(self, id: str, uid: str, *, proposal: str) -> models.SubmissionOut:
         """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
-        It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your
+        It lifts no veto or doubt, and holds only for this proposal. Everybody in the room sees it, with your
         name.
         """
 
@@ -731,6 +751,12 @@ class Operations:
 
         Closing a closed room again has no effect.
         """
+
+    @operation("GET", "/rooms/{id}/details", query=["as_of", "person", "wait_s"])
+    def get_room_details(
+        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
+    ) -> models.RoomState:
+        """Get all of a room that you may see: its options, conversation, proposal, result and record."""
 
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
@@ -772,9 +798,30 @@ class Operations:
         Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
         """
 
+    @operation("PUT", "/rooms/{id}/mode")
+    def switch_mode(self, id: str, *, mode: Literal["debate", "poll"]) -> models.SubmissionOut:
+        """Turn a debate into a poll or back, before anybody has answered or while there is no proposal."""
+
     @operation("PUT", "/rooms/{id}/notes/{uid}")
     def correct_note(self, id: str, uid: str, *, text: str) -> None:
         """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
+
+    @operation("PUT", "/rooms/{id}/objections/{uid}")
+    def object_to_proposal(
+        self,
+        id: str,
+        uid: str,
+        *,
+        text: str,
+        proposal: str | None = NOT_GIVEN,
+        private: bool = NOT_GIVEN,
+        veto: bool = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Say no to the proposal of a debate, and why. If it has changed, or the room is a poll: 409.
+
+        You count against until you answer again. Your twin learns from your words, and a pass follows after a
+        short pause.
+        """
 
     @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
     def remove_participant(
@@ -796,7 +843,27 @@ class Operations:
 
     @operation("POST", "/rooms/{id}/passes")
     def request_pass(self, id: str) -> None:
-        """Have the twins debate again, with what has been said since. A poll refuses it."""
+        """Have the twins debate again, with what has been said since. A poll refuses it.
+
+        The organiser's request is also "Propose now", while the mediator waits for answers, and "Try again".
+        """
+
+    @operation("PUT", "/rooms/{id}/plan")
+    def revise_plan(
+        self, id: str, *, title: str, text: str = NOT_GIVEN, items: Sequence[models.PlanItem] = NOT_GIVEN
+    ) -> models.SubmissionOut:
+        """Replace a plan by its next version. The twins check it, and whoever has agreed is asked again."""
+
+    @operation("POST", "/rooms/{id}/plan/put")
+    def put_plan_to_people(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Ask the people to agree or object. The room closes once all agree, or at the deadline."""
+
+    @operation("POST", "/rooms/{id}/poll", headers=["idempotency_key"])
+    def follow_with_poll(self, id: str, *, idempotency_key: str | None = NOT_GIVEN) -> models.RoomOut:
+        """Open a poll on a debate's options and its proposal, among the same people. The debate stays as it is.
+
+        Repeating a request with the same `Idempotency-Key` returns the same room.
+        """
 
     @operation("GET", "/rooms/{id}/record.md")
     def get_record_markdown(self, id: str) -> str:

@@ -1,14 +1,14 @@
-"""An issue or a plan as a planner gives it, in any protocol, and the candidate that a label stands for."""
+"""An issue as a planner gives it, in any protocol, and the candidate that a label stands for."""
 
 from collections.abc import Sequence
 from datetime import date
 from functools import lru_cache
 from typing import Annotated, Self
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
-from parley.attributes import OptionAttributes, Price
-from parley.identity import Title, derive_id, fit_title
+from parley.attributes import OptionAttributes
+from parley.identity import Title, fit_title
 from parley.issues import IssueKind
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.base import MAX_CANDIDATES
@@ -77,35 +77,6 @@ class IssueRequest(Value):
     personal: bool = Field(
         default=False, description="For a subset: each person may skip an item, so contested items become optional."
     )
-
-
-class ItemRequest(OptionRequest):
-    """One item of a plan."""
-
-    owner: str | None = Field(default=None, max_length=200, description="The ID or name of who does the work.")
-    hours: float | None = Field(default=None, gt=0, le=10_000, description="How long the work takes in all.")
-    weekly_hours: float | None = Field(default=None, gt=0, le=168, description="Instead of `hours`: a rate.")
-
-    @property
-    def digest(self) -> str:
-        """A hash of all of its fields."""
-        return derive_id("item", self.model_dump_json()).hex[:12]
-
-    def to_option(self, id: str) -> OptionRequest:
-        """Return the item as a plain option with this ID, without its owner and hours, for the parser."""
-        return OptionRequest(**self.model_dump(include=set(OptionRequest.model_fields))).replace(id=id)
-
-
-class PlanRequest(Value):
-    """A plan as it was submitted. The typed dates and price take precedence over the text."""
-
-    title: str
-    text: str = ""
-    items: tuple[ItemRequest, ...] = ()
-    start: AwareDatetime | None = None
-    end: AwareDatetime | None = None
-    period: Period | None = None
-    price: Price | None = None
 
 
 def build_candidate(label: str, attributes: OptionAttributes | None = None) -> Candidate:

@@ -174,7 +174,7 @@ class _StoryRun:
 
         while True:
             self.client.timeouts.sleep(next(delays))
-            state = self.client.get_room(room)
+            state = self.client.get_room_details(room)
             for message in state.conversation:
                 if message.id in printed:
                     continue
@@ -213,7 +213,7 @@ class _StoryRun:
 
         for person in self.story.people:
             votes = self.client.get_proposal_status(room.config.proposal.id, person=person.id).votes
-            self.problems += check_vote(person, votes, self.client.get_room(room.room_id, person=person.id))
+            self.problems += check_vote(person, votes, self.client.get_room_details(room.room_id, person=person.id))
             for vote in votes:
                 self.narrator.print_row(f"{person.name}'s twin", _describe_vote(vote, winner), person.id)
 

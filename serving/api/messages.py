@@ -371,7 +371,10 @@ async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, bo
 @route("POST /rooms/{id}/passes", status=204, errors=[404, 409])
 @operation(in_room("id"), limit="rooms")
 async def request_pass(services: Services, access: Access, id: Uid) -> None:
-    """Have the twins debate again, with what has been said since. A poll refuses it."""
+    """Have the twins debate again, with what has been said since. A poll refuses it.
+
+    The organiser's request is also "Propose now", while the mediator waits for answers, and "Try again".
+    """
     await services.rooms.submit(id, RequestPass(access.caller.person, is_organiser=await access.manages_room(id)))
 
 

@@ -10,16 +10,16 @@ from negotiation.config import (
     build_room_config,
     make_parse_request,
 )
+from negotiation.parsing.interface import QuestionParser
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
 from parley.system.log import bind_scope
-from serving.readings import ReusingParser
 from serving.services import Services
 
 _MAX_CONTEXT_NOTES = 50
 
 
-async def configure_room(room: str, request: RoomRequest, parser: ReusingParser, services: Services) -> RoomConfig:
+async def configure_room(room: str, request: RoomRequest, parser: QuestionParser, services: Services) -> RoomConfig:
     """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 409, 422).
 
     `room` is the room's ID.

@@ -11,6 +11,7 @@ from typing import Annotated, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
+from actors.twin import Twin
 from memory.accounts.links import put_room_to_links
 from memory.journal.project_context import MessageStore
 from memory.journal.receipts import RoomTask
@@ -25,7 +26,7 @@ from negotiation.seats import require_seat
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.view import RoomState, RoomView
 from parley.attributes import RoomRules, Topic
-from parley.errors import RequestError
+from parley.errors import RequestError, ServerError
 from parley.identity import PersonId, ProjectId, RoomId, Title, derive_id, new_transaction, room_address
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
@@ -34,8 +35,10 @@ from parley.llm.cause import bind_cause, current_cause
 from parley.options import Goal
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
+from parley.rooms.public_debate import OwnAnswer
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
+from parley.rooms.submissions import PlanSubmitted
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
@@ -67,6 +70,7 @@ _MAY_ASK = (
     & if_present(shares_project, "body.participants")
     & if_present(manages_room, "body.follows")
 )
+_TWIN_S = 5
 _PROGRESS = {"ballots": "The twins are voting"}
 
 
@@ -223,7 +227,11 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     configure = partial(_configure_new, body, services, access)
-    config = await create_room(body, configure, services, access, idempotency_key, body.follows)
+    return present_opened(await create_room(body, configure, services, access, idempotency_key, body.follows))
+
+
+def present_opened(config: RoomConfig) -> RoomOut:
+    """Return what the opener of a room is told."""
     return RoomOut(
         room_id=config.proposal.room,
         proposal_id=config.proposal.id,
@@ -330,6 +338,7 @@ async def create_room(
     access: Access,
     key: str | None,
     follows: str | None = None,
+    plan: PlanSubmitted | None = None,
 ) -> RoomConfig:
     """Store and start a room, once per idempotency key and body, and return its configuration.
 
@@ -338,6 +347,7 @@ async def create_room(
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
         key: The idempotency key. None always opens a new room.
         follows: The ID of the room whose people are asked again, if any.
+        plan: The planner's first text, if the room reviews a plan.
     """
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     transaction = new_transaction()
@@ -355,9 +365,8 @@ async def create_room(
 
         if follows:
             return await _open_follow_up(config, follows, services, access, transaction)
-        return await services.rooms.open(
-            config, commit=partial(services.adapters.journal.append, transaction_id=transaction)
-        )
+        commit = partial(services.adapters.journal.append, transaction_id=transaction)
+        return await services.rooms.open(config, plan=plan, commit=commit)
 
 
 async def _open_follow_up(
@@ -386,9 +395,9 @@ async def _open_follow_up(
     return await services.rooms.open(config, guests=guests, commit=commit)
 
 
-@route("GET /rooms/{id}", errors=[404], core=True)
+@route("GET /rooms/{id}/details", errors=[404])
 @operation(in_room("id"))
-async def get_room(
+async def get_room_details(
     services: Services,
     access: Access,
     id: Uid,
@@ -396,7 +405,7 @@ async def get_room(
     person: ReadAs = None,
     wait_s: WaitSeconds = 0,
 ) -> RoomState:
-    """Get a room's status, options, conversation, result and record."""
+    """Get all of a room that you may see: its options, conversation, proposal, result and record."""
     if wait_s:
         async with access.hold_stream():
             await wait_for_room(services, access, id, wait_s)
@@ -421,6 +430,9 @@ async def get_room(
     if as_of:
         return state
 
+    if state.debate and state.debate.you and view.reader.person:
+        own = await _explain_verdict(state.debate.you, view.reader.person, services)
+        state.debate = state.debate.replace(you=own)
     if state.status == "closed":
         state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
             view.config.proposal, with_quotes=not state.you.is_guest
@@ -428,8 +440,26 @@ async def get_room(
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
-        state.progress.text = _PROGRESS.get(state.phase, "Counting") + ending
+        activity = "The twins are debating" if state.debate else _PROGRESS.get(state.phase, "Counting")
+        state.progress.text = activity + ending
     return state
+
+
+async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> OwnAnswer:
+    """Add in words why a person's twin is against the proposal, and draft their objection if it has posted none.
+
+    No room stores these words. If the twin is unavailable, the room can still be read without them.
+    """
+    if not own.evidence:
+        return own
+    try:
+        described = await asyncio.wait_for(services.twin(person).call(Twin.describe_evidence, own.evidence), _TWIN_S)
+    except (ServerError, TimeoutError):
+        return own
+
+    reasons = tuple(dict.fromkeys(filter(None, described)))
+    draft = f"This does not work for me: {'; '.join(reasons)}" if reasons else ""
+    return own.replace(reasons=reasons, objection=own.objection or draft)
 
 
 @route("GET /rooms/{id}/events", errors=[404], streams=True, core=True)
@@ -481,12 +511,13 @@ async def _follow_events(room: str, after: int, reader: Reader, services: Servic
 
 
 @operation(in_room("id"))
-async def wait_for_room(services: Services, access: Access, id: str, seconds: float) -> None:
+async def wait_for_room(services: Services, access: Access, id: str, seconds: float, seen: int | None = None) -> None:
     """Wait until a room has counted every submission, for about `seconds` at most.
 
     Args:
         id: The room's ID.
         access: The caller's rights, which are checked again after waiting.
+        seen: Also return once the caller is shown another number of messages than this.
 
     Raises:
         RequestError: The caller has lost access meanwhile (403).
@@ -501,6 +532,8 @@ async def wait_for_room(services: Services, access: Access, id: str, seconds: fl
     async with aclosing(services.notifier.watch(address, min(seconds, 5))) as changes:
         async for _ in changes:
             if now() >= deadline or not await journal.is_counting(address):
+                break
+            if seen is not None and (await load_room(id, services, access)).count_messages() != seen:
                 break
     await access.require(in_room("id"), id=id)
 

@@ -28,7 +28,7 @@ def comment(
         person = find_person(client, person)
         if text is not None:
             client.post_room_message(room, person=person, text=text)
-        conversation = client.get_room(room, person=person).conversation
+        conversation = client.get_room_details(room, person=person).conversation
         client.mark_notifications_read(person, room_id=room, kind="message")
 
     lines = [f"{message.label}:\n{indent(message.text, '  ')}" for message in conversation if message.text]
@@ -70,7 +70,7 @@ def release(
     with open_client(url) as client:
         person = find_person(client, person)
         if take_back:
-            client.change_release(person, source, projects={client.get_room(room).project: False})
+            client.change_release(person, source, projects={client.get_room_details(room).project: False})
             notice = "Taken back."
         else:
             notice = client.release_in_room(room, person, source).notice or "Released."

@@ -223,7 +223,7 @@ def wait_for_count(client: "Client", room_id: str, person: str | None = None) ->
     """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr."""
     shown = ""
     try:
-        while (room := client.get_room(room_id, person=person, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
+        while (room := client.get_room_details(room_id, person=person, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
             if room.progress.text != shown:
                 print(room.progress.text, file=sys.stderr)
                 shown = room.progress.text

@@ -33,7 +33,7 @@ def agree(
     with open_client(url) as client:
         person = find_person(client, person)
         option = option or _confirm_leader(wait_for_count(client, room_id, person))
-        client.agree(room_id, person, option=option)
+        client.agree(room_id, person, proposal=option)
         room = wait_for_count(client, room_id)
     report(as_json, room, f"You have agreed. {room.record.headline}")
 
@@ -111,7 +111,7 @@ def delegate(person: Person, room_id: RoomId, url: Url = None, as_json: Json = F
     """Say "Leave it to my twin": its ballot stands as the person's answer, whatever leads."""
     with open_client(url) as client:
         person = find_person(client, person)
-        _require_open(client.get_room(room_id))
+        _require_open(client.get_room_details(room_id))
         client.accept_ballot(room_id, person, delegate=True)
         room = wait_for_count(client, room_id)
     report(as_json, room, f"You have left it to your twin. {room.record.headline}")

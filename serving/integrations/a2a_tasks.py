@@ -14,9 +14,10 @@ from negotiation.records import format_markdown
 from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from serving.api.rooms import find_room_task, get_room, list_room_tasks
+from serving.api.reports import report_room
+from serving.api.rooms import find_room_task, get_room_details, list_room_tasks
 from serving.integrations.agent_tool import ToolCall
-from serving.integrations.reports import report_room
+from serving.integrations.reports import shorten_room
 
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
 
@@ -36,7 +37,7 @@ async def load_task(room: str, call: ToolCall) -> Task:
         raise TaskNotFoundError
     try:
         listed = await find_room_task(call.services, call.access, room)
-        state = await get_room(call.services, call.access, room)
+        state = await get_room_details(call.services, call.access, room)
     except RequestError as error:
         if error.status in (403, 404):
             raise TaskNotFoundError from error
@@ -48,7 +49,7 @@ async def load_task(room: str, call: ToolCall) -> Task:
     if task.status.state in OPEN_STATES:
         _explain_wait(task, state)
     elif state.result:
-        parts = [new_data_part(report_room(state)), new_text_part(format_markdown(state.record))]
+        parts = [new_data_part(shorten_room(report_room(state))), new_text_part(format_markdown(state.record))]
         task.artifacts.append(Artifact(artifact_id=f"{room}-{state.result.round}", name="result", parts=parts))
     return task
 

@@ -6,19 +6,15 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 from collections.abc import Iterable, Sequence
 
 from actors.profile.releases import SourceRelease
-from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotRow
-from negotiation.view import RoomState
 from parley.people import Project
 from parley.rooms.outcomes import Question
-from parley.rooms.public import DatedTask, GridRow, PublicMessage
+from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
-from serving.api.participants import OwnBallot
 from serving.api.planning import Brief, InquiryOut, ReportItem
+from serving.api.reports import RoomReport
 from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
-
-_MAX_MESSAGES = 20
 
 
 def report_projects(projects: Sequence[Project]) -> Json:
@@ -43,36 +39,13 @@ def report_answers(inquiry: InquiryOut) -> Json:
 
 
 def report_opened_room(room: RoomOut) -> Json:
-    """Report a new room's ID and title, and how its question was understood."""
-    return {"room_id": room.room_id, "title": room.title, "understood": room.understanding.text}
+    """Report a new room's ID, title and mode, and how its question was understood."""
+    return {"room_id": room.room_id, "title": room.title, "mode": room.mode, "understood": room.understanding.text}
 
 
-def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
-    """Report a room's result, record and latest messages. Its `status` is `counting` until all input is counted."""
-    report = {
-        "room_id": state.room_id,
-        "title": state.title,
-        "question": state.question,
-        "status": "counting" if state.progress.text else state.status,
-        "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
-        "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
-        "for_you": state.you.for_you,
-        "record": [{"title": section.title, "lines": list(section.lines)} for section in state.record.sections],
-        "votes": state.grid and [_describe_votes(row, state) for row in state.grid.rows if row.votes],
-        "conversation": [message.describe() for message in state.conversation[-_MAX_MESSAGES:]],
-        "earlier_messages": len(state.conversation[:-_MAX_MESSAGES]),
-        "ballot": ballot and _report_ballot(ballot),
-    }
-
-    if ballot and state.status == "open":
-        report["your_response"] = "asked again" if state.you.is_asked_again else state.you.response
-        report["winner_id"] = state.result.id if state.result else None
-    if state.result:
-        report["winner"] = state.winner
-        report["provisional"] = state.result.provisional
-        report["best_guess"] = state.result.best_guess
-        report["timeline"] = list(map(_describe_task, state.result.timeline))
-    return _drop_empty(report)
+def shorten_room(room: RoomReport) -> Json:
+    """Return a room's report without its empty fields."""
+    return _drop_empty(room.model_dump(mode="json"))
 
 
 def report_reply(reply: ChatOut) -> Json:
@@ -89,7 +62,9 @@ def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:
     for question in waiting:
         fields = {"question": question.id, "room_id": question.room, "about": question.title, "text": question.text}
         parts = [part.label for part in question.parts]
-        questions.append(_drop_empty(fields | {"parts": parts, "answers": list(question.answers)}))
+        questions.append(
+            _drop_empty(fields | {"sentence": question.sentence, "parts": parts, "answers": list(question.answers)})
+        )
 
     unread = [notice for notice in inbox.notifications if not notice.read and notice.kind != "question"]
     news = [_drop_empty({"room_id": notice.room_id, "about": notice.title, "text": notice.text}) for notice in unread]
@@ -112,45 +87,19 @@ def report_sources(releases: Sequence[SourceRelease]) -> Json:
     return {"sources": list(map(_drop_empty, sources))}
 
 
-def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
-    """Map the label of each ballot row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
-    rows = {}
-    for section in ballot.sections:
-        for row in section.rows:
-            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
-            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
-            rows[label] = (section.issue, row)
-    return rows
-
-
-def _report_ballot(ballot: OwnBallot) -> Json:
-    """Report a ballot's options with the person's answers and their twin's suggestions."""
-    caution = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
-    options = []
-    for label, (_, row) in name_rows(ballot).items():
-        fields = {"option": label, "answer": row.answer, "twin_suggests": row.suggested}
-        options.append(_drop_empty(fields | {"caution": caution if row.in_doubt else None}))
-
-    return _drop_empty({"options": options, "notice": ballot.notice}) | {"version": ballot.version}
-
-
-def _describe_votes(row: GridRow, state: RoomState) -> str:
-    """Write the votes on one option as a line, such as "Pizza: Ana yes, Ben no"."""
-    votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
-    return f"{row.label}: {', '.join(votes)}"
-
-
-def _describe_task(task: DatedTask) -> str:
-    """Write a task of the timeline as a line, with its dates, its owner and its hours."""
-    hours = f" ({task.hours:g} h)" if task.hours else ""
-    return f"{task.start} to {task.end}  {task.name}: {task.task}{hours}"
-
-
 def _join_items(items: Iterable[ReportItem]) -> list[str]:
     """Write each item as one line, with its details after vertical bars."""
     return [" | ".join([item.text, *item.details]) for item in items]
 
 
 def _drop_empty(fields: Json) -> Json:
-    """Return the fields without those that are None, empty, zero or False."""
-    return {name: value for name, value in fields.items() if value}
+    """Return the fields, at every level, without those that are None, empty or False."""
+    kept = {}
+    for name, value in fields.items():
+        if isinstance(value, dict):
+            value = _drop_empty(value)
+        elif isinstance(value, list):
+            value = [_drop_empty(item) if isinstance(item, dict) else item for item in value]
+        if value is not False and value not in (None, "", [], {}):
+            kept[name] = value
+    return kept

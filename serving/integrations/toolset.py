@@ -8,8 +8,20 @@ from pydantic import Field, model_validator
 from negotiation.people.ballot_form import BallotAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
-from serving.api import chat, messages, notifications, participants, planning, projects, questions, releases, rooms
+from serving.api import (
+    chat,
+    messages,
+    notifications,
+    participants,
+    planning,
+    plans,
+    projects,
+    questions,
+    releases,
+    rooms,
+)
 from serving.api.chat import ChatIn, ChatOut
+from serving.api.reports import get_room, name_rows
 from serving.api.rooms import SubmissionOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
 from serving.api.submissions import changes, votes
@@ -21,6 +33,7 @@ from serving.integrations.agent_tool import AgentTool, Json
 from serving.services import Services
 
 _WAIT_S = 30  # Below the 60 s after which many clients give up.
+_PLAN_TEXT = "One point on a line, with its times, prices, owners and hours."
 _ROUTE = re.compile(r"(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}-]*[\w}]")
 _TOOLS_BY_ROUTE = {
     "GET /me": "list_projects",
@@ -56,21 +69,18 @@ class _Vote(Schema):
 
 
 async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
-    """Wait briefly for a room's count and report it, with the person's ballot if they can still vote."""
-    state = await rooms.get_room(services, access, id, person=person, wait_s=_WAIT_S)
-    voter = person or access.caller.person
-    if voter:  # The report has the conversation.
+    """Wait briefly for a room's twins, and report it."""
+    room = await get_room(services, access, id, person=person, wait_s=_WAIT_S)
+    if reader := person or access.caller.person:  # The report has the conversation.
         comments = notifications.MarkReadIn(room_id=id, kind="message")
-        await notifications.mark_notifications_read(services, access, voter, comments)
-    if voter and voter in state.people.participants and (state.status == "open" or state.you.may_reopen):
-        return reports.report_room(state, await participants.get_ballot(services, access, id, voter))
-    return reports.report_room(state)
+        await notifications.mark_notifications_read(services, access, reader, comments)
+    return reports.shorten_room(room)
 
 
 async def _close_room(services: Services, access: Access, id: Uid) -> Json:
     """Close a room, wait briefly for its count, and report it."""
     await changes.close_room(services, access, id)
-    return reports.report_room(await rooms.get_room(services, access, id, wait_s=_WAIT_S))
+    return reports.shorten_room(await get_room(services, access, id, wait_s=_WAIT_S))
 
 
 async def _tell_twin(
@@ -94,7 +104,7 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
     Raises RequestError (422) for a label that is not on the ballot.
     """
     ballot = await participants.get_ballot(services, access, id, uid)
-    rows = reports.name_rows(ballot)
+    rows = name_rows(ballot)
     labels = {label.casefold(): label for label in rows}
 
     answers: dict[str, dict[str, BallotAnswer]] = {}
@@ -129,7 +139,7 @@ async def _release_source(
 ) -> Json:
     """Release a source in a room, or take it back from the room's project."""
     if take_back:
-        room = await rooms.get_room(services, access, id, person=uid)
+        room = await rooms.get_room_details(services, access, id, person=uid)
         await releases.change_release(services, access, uid, source, releases.ReleaseIn(projects={room.project: False}))
         return {"done": True}
 
@@ -172,22 +182,45 @@ TOOLS = {
         [
             *("project", "question", "title", "issues.name", "issues.kind", "issues.options.label", "issues.seats"),
             *("issues.hours", "issues.after", "issues.due", "period.start", "period.end"),
-            *("goal", "participants", "wait_for_people", "closes_at", "secret", "idempotency_key"),
+            *("goal", "mode", "participants", "wait_for_people", "closes_at", "secret", "idempotency_key"),
         ],
         reports.report_opened_room,
         hints={
             "question": "With its options, days, prices and limits, such as: Pizza or sushi on Friday?",
             "issues": "What to decide. By default, read from the question.",
             "issues.kind": "Each task is one `assignment`. By default, inferred.",
-            "wait_for_people": "Stay open for people's own votes. Otherwise it closes when the twins have finished.",
-            "closes_at": "A deadline for people's votes.",
+            "mode": "A debate ends in one proposal, and a poll counts ballots. By default, whichever fits.",
+            "wait_for_people": "Stay open until everybody agrees or has voted. Otherwise the twins decide at once.",
+            "closes_at": "A deadline for people's answers.",
             "secret": "Show nobody's vote, and no count until it closes.",
         },
+    ),
+    "submit_plan": AgentTool(
+        plans.submit_plan,
+        "adds",
+        "Have the twins check your plan. Nobody is told or bound yet. Read its `objections` and `impossible` lines "
+        "with get_room, then revise_plan, put_plan_to_people or close_room.",
+        ["project", "title", "text", "items.label", "participants", "idempotency_key"],
+        reports.report_opened_room,
+        hints={"text": _PLAN_TEXT, "items": "Instead of `text`, if the server has no LLM. The room is then a poll."},
+    ),
+    "revise_plan": AgentTool(
+        plans.revise_plan,
+        "replaces",
+        "Replace your plan by its next version, in full. The twins check it again.",
+        ["room_id", "title", "text"],
+        hints={"text": _PLAN_TEXT},
+    ),
+    "put_plan_to_people": AgentTool(
+        plans.put_plan_to_people,
+        "replaces",
+        "Ask the people to agree or object to your plan. It is adopted once all agree, or counted at the deadline.",
+        ["room_id", "closes_at"],
     ),
     "get_room": AgentTool(
         _read_room,
         "reads",
-        "Get a room's result, record and conversation, and your person's ballot. While `status` is "
+        "Get a room's conversation, its proposal or result, and under `you` your person's part. While `status` is "
         "`counting`, call it again. Do nothing that cannot be undone while it is `open` or the result is "
         "`provisional`: somebody may yet rule the winner out. A `best_guess` may change when people answer.",
         ["room_id", "person"],
@@ -195,7 +228,8 @@ TOOLS = {
     "close_room": AgentTool(
         _close_room,
         "replaces",
-        "Stop waiting for people. This books the result's times and sends invitations. Returns the room.",
+        "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
+        "and books its times. Returns the room.",
         ["room_id"],
     ),
     "cancel_room": AgentTool(
@@ -222,19 +256,26 @@ TOOLS = {
         questions.answer_question,
         "replaces",
         "Pass on your person's own answer to a question in their inbox. Never answer in their place.",
-        ["question", "answer", "person"],
+        ["question", "answer", "tell_group", "person"],
         hints={
             "question": "Its ID in get_inbox.",
-            "answer": "One of its `answers`. To rate its `parts`, give yes, if_need_be, no or cannot for each, in "
-            "their order and with commas. If it has neither, their own options, with commas.",
+            "answer": "One of its `answers`, or their own words to the mediator. To rate its `parts`, give yes, "
+            "if_need_be, no or cannot for each, in their order. Separate several with commas.",
         },
     ),
     "agree": AgentTool(
         votes.agree,
         "replaces",
         "Pass on your person's own yes to a debate's proposal. The room sees it. Never agree in their place.",
-        ["room_id", "option", "person"],
-        hints={"option": "`winner_id` in get_room."},
+        ["room_id", "proposal", "person"],
+        hints={"proposal": "Its `id` in get_room."},
+    ),
+    "object": AgentTool(
+        votes.object_to_proposal,
+        "replaces",
+        "Pass on your person's own no to a debate's proposal, in their words. Never object in their place.",
+        ["room_id", "text", "proposal", "private", "veto", "person"],
+        hints={"proposal": "Its `id` in get_room.", "veto": "It is not possible for them."},
     ),
     "cast_vote": AgentTool(
         _cast_vote,

@@ -59,7 +59,7 @@ class Choir:
         self[name].http.put(f"/rooms/{room}/votes/{self.uid(name)}", json={"option": option}).raise_for_status()
 
     def read(self, room: str) -> dict[str, Any]:
-        return self["ana"].http.get(f"/rooms/{room}?wait_s=50").raise_for_status().json()
+        return self["ana"].http.get(f"/rooms/{room}/details?wait_s=50").raise_for_status().json()
 
     def get_own(self, name: str, what: str) -> httpx.Response:
         path = f"/rooms?person={self.uid(name)}" if what == "rooms" else f"/people/{self.uid(name)}/{what}"

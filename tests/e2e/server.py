@@ -254,7 +254,7 @@ class ApiClient:
         return assert_accepted(self.http.post("/rooms", json=payload))
 
     def room(self, room: str) -> dict[str, Any]:
-        return self.http.get(f"/rooms/{room}").raise_for_status().json()
+        return self.http.get(f"/rooms/{room}/details").raise_for_status().json()
 
     def wait_for_result(self, room: str) -> dict[str, Any]:
         """The room, once it has its result."""

@@ -61,7 +61,7 @@ def test_chat_memory_and_graph_tell_an_agreement_from_the_twins_ballot(client: A
         return [vote.cast_by for vote in client.api.get_proposal_status(opened["proposal_id"], person=wim).votes]
 
     assert list_voters() == ["twin"]
-    client.api.agree(room, wim, option=client.room(room)["result"]["id"])
+    client.api.agree(room, wim, proposal=client.room(room)["result"]["id"])
     assert list_voters() == ["agreement"]
     assert "(you agreed to it)" in use(client, wim, "explain_decision", room=room)["answer"]
     assert "I agreed to" in client.http.get(f"/twin/{wim}/memories").text

@@ -74,7 +74,7 @@ def test_only_its_author_is_offered_to_reopen_after_a_comment(
     assert ALLERGY in run("comment", dinner.ben, dinner.room)
     assert dinner.list_unread(dinner.ben) == []
     assert "reopen" not in run("inbox", dinner.ben)
-    assert dinner.api.get_room(dinner.room).winner == "satay"
+    assert dinner.api.get_room_details(dinner.room).winner == "satay"
 
     [offer] = [line for line in run("inbox", dinner.ana).splitlines() if "reopen the decision" in line]
     run(*shlex.split(offer)[1:])

@@ -311,7 +311,7 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     )
     owner.wait_for_entities(lea)
     paths = [
-        f"/rooms/{room['room_id']}",
+        f"/rooms/{room['room_id']}/details",
         f"/proposals/{room['config']['proposal']['id']}/status",
         f"/twin/{lea}/memories",
     ]

@@ -234,7 +234,7 @@ def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
     choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["people"]["voted"] == [choir.uid("gus")]
-    assert choir["gus"].api.get_room(room).you.is_asked_again
+    assert choir["gus"].api.get_room_details(room).you.is_asked_again
 
 
 def test_a_guest_agrees_to_what_leads_and_their_twin_learns_it(choir: Choir) -> None:
@@ -244,10 +244,10 @@ def test_a_guest_agrees_to_what_leads_and_their_twin_learns_it(choir: Choir) -> 
     leader = choir.read(room)["result"]["winner"]["id"]
     gus = choir["gus"]
     uid = choir.uid("gus")
-    assert_problem(gus.http.put(f"/rooms/{room}/agreements/{uid}", json={"option": "another"}), 409)
+    assert_problem(gus.http.put(f"/rooms/{room}/agreements/{uid}", json={"proposal": "another"}), 409)
 
-    first = gus.api.agree(room, uid, option=leader)
-    assert gus.api.agree(room, uid, option=leader) == first
+    first = gus.api.agree(room, uid, proposal=leader)
+    assert gus.api.agree(room, uid, proposal=leader) == first
     assert uid in choir.read(room)["grid"]["voters"]
     assert b"choice_made" in b"".join(choir.read_export("gus"))
     assert "has your answer" in choir.read_notice("gus", "invited")

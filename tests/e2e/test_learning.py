@@ -232,5 +232,7 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     vote(open_poll(secret=True)["room_id"])
     assert predict(ana) == {"Kim": 2.5, "Lee": 2.5}
     assert predict(voters[0])["Kim"] == 5
-    repeated = client.http.get(f"/rooms/{open_poll(secret=False)['room_id']}", params={"person": voters[0]}).json()
+    repeated = client.http.get(
+        f"/rooms/{open_poll(secret=False)['room_id']}/details", params={"person": voters[0]}
+    ).json()
     assert {rating["score"] for rating in repeated["you"]["ballot"]["ratings"]} == {2.5}

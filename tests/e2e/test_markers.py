@@ -83,7 +83,7 @@ class Diners(Choir):
                     texts[url] = response.text
         assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["you"]["is_guest"]
         texts["past"] = str(
-            [http.get(f"/rooms/{room}", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]
+            [http.get(f"/rooms/{room}/details", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]
         )
         texts["error"] = http.put(f"/rooms/{room}/votes/{self.uid(name)}", json={"option": "no such thing"}).text
         texts["export"] = str(self.read_export(name))

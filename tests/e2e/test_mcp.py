@@ -138,7 +138,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
     assert "Use one of: Bowling; karaoke." in llm.requests[-1].prompt
     assert "like jazz" in client.list_preferences(team.ana)
     assert list_answers(client, room, team.ana) == {"Bowling": "no", "karaoke": "yes"}
-    said = client.api.get_room(room).conversation[-1]
+    said = client.api.get_room_details(room).conversation[-1]
     assert (said.author, said.voice, said.text) == (team.ana, "person", "I will bring a microphone.")
 
 
@@ -192,7 +192,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
         await call_tool(ana, "cast_vote", room_id=room, answers=answer(**{day: "no"}), why="My hearing is then.")
         own, public = [await call_tool(caller, "get_room", room_id=room) for caller in (ana, planner)]
     assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
-    assert own["votes"] == [f"12 June: {client.api.get_room(room).people.names[team.ana]} no"]
+    assert own["votes"] == [f"12 June: {client.api.get_room_details(room).people.names[team.ana]} no"]
     assert "Ruled out: 12 June." in str(public["record"])
     assert not {"ballot", "votes"} & public.keys()
     assert "hearing" not in str(public)
@@ -222,7 +222,7 @@ async def test_people_let_their_twins_ballots_stand(server: RunningServer, clien
         await call_tool(ben, "accept_ballot", room_id=room, version=version)
         assert (await call_tool(ben, "get_room", room_id=room))["your_response"] == "accepted"
         assert await call_tool(ana, "leave_to_twin", room_id=room) == {"done": True}
-    assert client.api.get_room(room, person=team.ana, wait_s=30).you.response == "delegated"
+    assert client.api.get_room_details(room, person=team.ana, wait_s=30).you.response == "delegated"
 
 
 async def test_only_who_is_entitled_reopens(server: RunningServer, client: ApiClient, team: Team) -> None:

@@ -145,7 +145,7 @@ def test_agreeing_and_closing_repeat_no_call(client: ApiClient, endpoint: ModelE
 
     start = len(endpoint.requests)
     for uid in people:
-        client.api.agree(room, uid, option=leading.id)
+        client.api.agree(room, uid, proposal=leading.id)
         client.wait_for_jobs()
     assert client.api.wait_for_room(room).status == "closed"
     client.wait_for_jobs()

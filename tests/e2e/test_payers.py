@@ -59,7 +59,7 @@ def test_the_opener_pays_for_a_room_and_sees_only_a_rounded_cost(people: Clients
     before = read_usage(people, "ana")
     room = people["ben"].decide("lunch", "Sushi or Kare-kare?", ["ana", "ben"])["room_id"]
     assert read_usage(people, "ana") == before
-    [line] = describe_costs(people["ben"].api.get_room(room).you.cost)
+    [line] = describe_costs(people["ben"].api.get_room_details(room).you.cost)
     assert "at most" in line
     assert ",000 tokens, roughly US$0.01" in line
     assert read_usage(people, "ben")["tokens_read"] % 5_000 == 0

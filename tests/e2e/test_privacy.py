@@ -110,7 +110,7 @@ class Club:
         ]  # a wrong path proves nothing
         texts = [response.text for response in responses]
         texts += [
-            reader.http.get(f"/rooms/{room}", params={"as_of": count["at"]}).text
+            reader.http.get(f"/rooms/{room}/details", params={"as_of": count["at"]}).text
             for count in state["progress"]["rounds"]
         ]
         texts.append(reader.http.put(f"/rooms/{room}/votes/{self.uid('ben')}", json={"option": "no such thing"}).text)

@@ -70,7 +70,7 @@ def test_budget_reaches_an_open_room_and_advice_until_erased(client: ApiClient) 
     assert (last["option"], last["status"], last["context"][0]["source"]) == ("Disneyland (£2600)", "violated", entry)
 
     client.http.delete(f"/projects/summer/context/{entry}").raise_for_status()
-    paths = f"/rooms/{room['room_id']}", f"/rooms/{room['room_id']}/events"
+    paths = f"/rooms/{room['room_id']}/details", f"/rooms/{room['room_id']}/events"
     assert client.http.post(f"/recommendations/{advice['id']}/choice", json={"words": "Home"}).status_code == 404
     assert [path for path in paths if "at most" in client.http.get(path).raise_for_status().text] == []
     assert client.http.get("/projects/summer/context").json() == []

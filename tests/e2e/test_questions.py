@@ -40,7 +40,7 @@ def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -
     room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people, wait_for_people=True)["room_id"]
     [listed] = client.api.list_questions(ana, room=room)
     assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
-    [shown] = client.api.get_room(room, person=ana).result.questions
+    [shown] = client.api.get_room_details(room, person=ana).result.questions
     assert client.api.answer_question(ana, question=shown.id, answer=shown.answers[0]).id
 
 
@@ -66,14 +66,14 @@ def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(cl
     }
     ana, ben, cy = client.create_group("confirming", files)
     room = client.decide("confirming", "Dinner: pizza or sushi?", [ana, ben, cy])["room_id"]
-    assert client.api.get_room(room).result.provisional
+    assert client.api.get_room_details(room).result.provisional
     assert [question.kind for question in client.api.list_questions(ana, room=room)] == ["limits"]
     assert list_kinds(client, cy) == []
 
     answer(client, ana, "limits", "that is all")
     answer(client, ben, "limits", "that is all")
     wait_for(lambda: not client.api.wait_for_result(room).result.provisional, "the result is firm")
-    assert client.api.get_room(room).status == "closed"
+    assert client.api.get_room_details(room).status == "closed"
 
 
 def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:

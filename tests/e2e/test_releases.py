@@ -56,10 +56,10 @@ def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(
 
     offers = [release for release in api.list_releases(office.ana, room=room) if release.is_relevant]
     assert [(offer.source, offer.name, offer.examples) for offer in offers] == [(food, "food.md", ["I love sushi."])]
-    assert "I love sushi" not in str(api.get_room(room, person=office.ben))
+    assert "I love sushi" not in str(api.get_room_details(room, person=office.ben))
 
     assert api.release_in_room(room, office.ana, food).notice is None
-    wait_for(lambda: "I love sushi" in str(api.get_room(room, person=office.ben)), "her position is posted")
+    wait_for(lambda: "I love sushi" in str(api.get_room_details(room, person=office.ben)), "her position is posted")
     answer = office.client.ask(office.ana, "Do you like sushi?", asker=office.ben)
     assert "I love sushi" in answer["answer"]
     assert "food.md" not in str(answer)
@@ -70,7 +70,7 @@ def test_a_release_says_when_no_new_position_follows(office: Office) -> None:
     api = office.client.api
     food = office.upload({"food.md": "I love sushi."})
     room = api.open_room(project=office.project, question="Sushi or pizza?").room_id
-    wait_for(lambda: api.get_room(room).status == "closed", "the room closes")
+    wait_for(lambda: api.get_room_details(room).status == "closed", "the room closes")
 
     notice = api.release_in_room(room, office.ana, food).notice
     assert "no new position yet. The twins debate only while the room is open." in str(notice)

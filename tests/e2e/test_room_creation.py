@@ -28,4 +28,4 @@ def test_typed_input_and_unused_parts_are_stored_once(client: ApiClient) -> None
     assert understanding["unused"] == ["It must allow dogs"]
     room = f"/rooms/{opened['room_id']}"
     assert client.http.patch(room, json={"confirmed": True}).json()["unused"] == []
-    assert client.http.get(room).json()["understanding"]["unused"] == []
+    assert client.http.get(f"{room}/details").json()["understanding"]["unused"] == []

@@ -38,7 +38,7 @@ def test_veto_evidence_is_visible_only_to_its_owner(
 ) -> None:
     room = f"/rooms/{dinner['room_id']}"
     ana, ben = (client.http.get(f"{room}/ballots/{uid}?reasons=true").json() for uid in people)
-    result = client.http.get(room, params={"person": people[1]}).json()["result"]
+    result = client.http.get(f"{room}/details", params={"person": people[1]}).json()["result"]
     [evidence] = [veto["evidence"] for veto in ana["vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
     assert len(result["ruled_out"]) == 1

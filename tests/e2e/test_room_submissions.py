@@ -93,7 +93,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     ]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "result")}
-    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {
+    assert client.http.get(f"/rooms/{room}/details", params=then).json() == first | {
         "you": first["you"] | {"may_reopen": False}
     }
     client.wait_for_projections()

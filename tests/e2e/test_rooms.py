@@ -27,9 +27,9 @@ def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
     """Return each participant's ballot, as they see it."""
     ballots = {}
     for person in state["people"]["participants"]:
-        ballots[person] = client.http.get(f"/rooms/{state['room_id']}", params={"person": person}).json()["you"][
-            "ballot"
-        ]
+        ballots[person] = client.http.get(f"/rooms/{state['room_id']}/details", params={"person": person}).json()[
+            "you"
+        ]["ballot"]
     return ballots
 
 

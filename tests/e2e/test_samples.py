@@ -23,7 +23,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         client.upload(uid, {"plums.md": "I love plums."}, project=sample.project)
         own.post_message(sample.project, text="I love kites.")
         room = own.open_room(project=sample.project, question=sample.question, expected=4).room_id
-        own.agree(room, uid, option=own.wait_for_result(room).result.id)
+        own.agree(room, uid, proposal=own.wait_for_result(room).result.id)
         assert own.wait_for_result(room).record.headline.startswith("Decided: curry")
         own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4)
 

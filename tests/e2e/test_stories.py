@@ -26,7 +26,7 @@ def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
     assert run_story(load_story(name), url, folder, console) == 0, console.export_text()
     printed = " ".join(console.export_text().split())
     with Client(url) as client:
-        return client.get_room(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
+        return client.get_room_details(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
 
 
 def test_a_twin_reports_the_closed_venue(server: RunningServer, tmp_path: Path) -> None:
@@ -55,7 +55,7 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
         own, other = (
             client.get_proposal_status(room.config.proposal.id, person=person.id).votes for person in (ana, dev)
         )
-        seen = client.get_room(room.room_id, person=ana.id)
+        seen = client.get_room_details(room.room_id, person=ana.id)
         reply = client.chat(ana.id, message=ana.ask, session_id="s")
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
     assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))

@@ -115,7 +115,10 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
             project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
         ).room_id
         state = api.wait_for_result(room)
-        own = {person: api.get_room(room, person=person).model_dump(mode="json")["you"]["debate"] for person in members}
+        own = {
+            person: api.get_room_details(room, person=person).model_dump(mode="json")["you"]["debate"]
+            for person in members
+        }
         server.wait_for_jobs(PATIENCE_S)
 
         calls = [call for call in proxy.calls if call.start >= opened_at]

@@ -3,8 +3,9 @@
 from pydantic import ConfigDict, Field
 
 from negotiation.commands import AnswerQuestion
-from negotiation.debate.commands import Agree
+from negotiation.debate.commands import Agree, Object
 from negotiation.seats import NotSeated
+from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from serving.api.operation import operation, route
 from serving.api.rooms import SubmissionOut, identify_role, load_own_room
 from serving.api.schema import FreeText, Schema, Uid
@@ -25,16 +26,28 @@ class AnswerIn(Schema):
     question: str = Field(pattern=r"^[a-z0-9_:-]{1,200}$", description="Its ID in GET /people/{uid}/questions.")
     answer: FreeText = Field(
         min_length=1,
-        max_length=300,
-        description="One of the question's `answers` or, if it has none, a comma-separated list.",
+        max_length=MAX_MESSAGE_LENGTH,
+        description="One of the question's `answers` or, if it has none, a comma-separated list. "
+        "A `private` question of the mediator also takes your own words.",
     )
+    tell_group: bool = Field(default=False, description="Post those words. Otherwise only the mediator reads them.")
 
 
 class AgreementIn(Schema):
     """What a person agrees to."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "5d41402abc4b2a76b9719d911017c592"}]})
-    option: str = Field(max_length=128, description="What you saw: the room's `result.id`.")
+    model_config = ConfigDict(json_schema_extra={"examples": [{"proposal": "5d41402abc4b2a76b9719d911017c592"}]})
+    proposal: str = Field(max_length=128, description="The ID of the proposal that you have read.")
+
+
+class ObjectionIn(Schema):
+    """A person's objection."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Friday is too early. Saturday would do."}]})
+    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH, description="What is wrong, or what would do.")
+    proposal: str | None = Field(None, max_length=128, description="The ID of the one that you have read.")
+    private: bool = Field(default=False, description="Only the mediator reads it. Otherwise it is your comment.")
+    veto: bool = Field(default=False, description="The proposal is not possible for you.")
 
 
 @route("PUT /rooms/{id}/agreements/{uid}", status=202, errors=[404, 409], core=True)
@@ -42,11 +55,25 @@ class AgreementIn(Schema):
 async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: AgreementIn) -> SubmissionOut:
     """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
-    It lifts no veto or doubt, and holds only for this result. Everybody in the room sees it, with your name.
+    It lifts no veto or doubt, and holds only for this proposal. Everybody in the room sees it, with your name.
     """
     if await _may_seat_self(uid, id, services):
         await seat_member(uid, id, services, is_approved=False)
-    receipt = await services.rooms.submit(id, Agree(uid, body.option))
+    receipt = await services.rooms.submit(id, Agree(uid, body.proposal))
+    return SubmissionOut(id=receipt.id)
+
+
+@route("PUT /rooms/{id}/objections/{uid}", status=202, errors=[404, 409], core=True)
+@operation(is_self("uid") & in_room("id"), limit="comments")
+async def object_to_proposal(services: Services, access: Access, id: Uid, uid: Uid, body: ObjectionIn) -> SubmissionOut:
+    """Say no to the proposal of a debate, and why. If it has changed, or the room is a poll: 409.
+
+    You count against until you answer again. Your twin learns from your words, and a pass follows after a short pause.
+    """
+    if await _may_seat_self(uid, id, services):
+        await seat_member(uid, id, services, is_approved=False)
+    objection = Object(uid, body.text, body.proposal, is_private=body.private, is_veto=body.veto)
+    receipt = await services.rooms.submit(id, objection)
     return SubmissionOut(id=receipt.id)
 
 
@@ -80,7 +107,7 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
     """Answer a room's question, or change an answer. One about a limit reopens a closed room."""
     asked = body.question.removeprefix(f"{id}:")
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
-    receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer))
+    receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.tell_group))
     if question:
         await settle_stale_limits(question, body.answer, services)
     return SubmissionOut(id=receipt.id)

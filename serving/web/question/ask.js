@@ -60,7 +60,7 @@ export function askQuestion(question, project = "", options = []) {
  * @param {ViewContext} context
  */
 export async function askAgainView(context) {
-  const earlier = await get("/rooms/{id}", { id: context.id });
+  const earlier = await get("/rooms/{id}/details", { id: context.id });
   if (!earlier.you.may_manage) return [h("h1", "Only the organiser can ask these people again")];
   return askView({ ...context, id: earlier.project }, earlier);
 }

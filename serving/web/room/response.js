@@ -41,7 +41,7 @@ export const awaitsReply = ({ conversation, is_debate_pending }) =>
 
 /** @param {string} id The room's. @param {string} uid @param {string} option The ID of what the reader was shown. */
 export async function agree(id, uid, option) {
-  await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { option } });
+  await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { proposal: option } });
   toast("You have agreed.");
 }
 

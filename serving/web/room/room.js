@@ -1,4 +1,4 @@
-// The live room view. Events only trigger a refresh; the state always comes from `GET /rooms/{id}`.
+// The live room view. Events only trigger a refresh; the state always comes from `GET /rooms/{id}/details`.
 
 import { get, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, sleep } from "../lib/dom.js";
@@ -61,7 +61,7 @@ const renderNoAccess = () => [
  */
 async function loadState(me, id, before) {
   const person = me.owner ? me.uid : null;
-  const state = await get("/rooms/{id}", { id, person });
+  const state = await get("/rooms/{id}/details", { id, person });
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;
   const { people, progress, follow_up, you } = state;

@@ -47,7 +47,7 @@ def test_an_objection_is_a_comment_a_vote_or_both(server: RunningServer, client:
     tab.type("What should change?", "Is the oven fixed?")
     tab.press("Send my objection")
     expect(conversation).to_contain_text("Is the oven fixed?")
-    assert client.api.get_room(room, person=people[0]).you.response == "none"
+    assert client.api.get_room_details(room, person=people[0]).you.response == "none"
 
     tab.press("Object")
     tab.type("What should change?", "The oven is still broken.")
@@ -83,7 +83,7 @@ def test_a_notice_names_the_task_and_takes_the_agreement(server: RunningServer, 
     tab.press("Agree", card)
     expect(card).to_have_count(0)
 
-    client.api.agree(room["room_id"], gil, option=room["result"]["id"])
+    client.api.agree(room["room_id"], gil, proposal=room["result"]["id"])
     assert "You have “cooking”, 3 hours." in wait_for(lambda: read_notices("decided"), "Fay is told the decision")
 
 

@@ -95,7 +95,7 @@ def test_an_llm_outage_and_costs_are_shown(server: RunningServer, client: ApiCli
     outage = client.http.get("/server").json() | {"model": "large", "llm": {"status": "down"}}
     tab.page.route("**/server", lambda route: route.fulfill(json=outage))
     tab.page.route(
-        f"**/rooms/{room['room_id']}?person=*",
+        f"**/rooms/{room['room_id']}/details?person=*",
         lambda route: route.fulfill(json=room | {"you": room["you"] | {"cost": cost}}),
     )
     open_as(tab, f"{server.url}/#/rooms/{room['room_id']}", people[0])

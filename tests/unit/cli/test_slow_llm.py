@@ -42,7 +42,7 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
 ) -> None:
     monkeypatch.setenv("TTY_COMPATIBLE", "1")
     client.open_room.return_value.room_id = "r1"
-    client.get_room.side_effect = KeyboardInterrupt
+    client.get_room_details.side_effect = KeyboardInterrupt
     assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
     err = capsys.readouterr().err
     assert "Reading the question" in err
@@ -53,7 +53,7 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
     ("words", "topics"), [("", None), ("neither", []), ("food", ["food"]), ("place food", ["food", "place"])]
 )
 def test_decide_sends_what_the_room_is_about(client: MagicMock, words: str, topics: list[str] | None) -> None:
-    client.get_room.side_effect = KeyboardInterrupt
+    client.get_room_details.side_effect = KeyboardInterrupt
     run_cli(["decide", "Mafe or yassa?", "--with", "ana", *(f"--about={word}" for word in words.split())])
     assert client.open_room.call_args.kwargs["topics"] == topics
 

@@ -16,7 +16,7 @@ def test_an_answer_names_the_proposal_that_was_shown(
     proposal = models.BallotProposal(id="lido", label="Lido", wording="We go to the lido.", answer=None, in_doubt=True)
     client = MagicMock()
     client.__enter__.return_value = client
-    client.get_room.return_value = MagicMock(status="open", progress=MagicMock(text=""))
+    client.get_room_details.return_value = MagicMock(status="open", progress=MagicMock(text=""))
     client.get_ballot.return_value = MagicMock(proposal=proposal, sections=[], version=2, notice="All see your vote.")
     monkeypatch.setattr("serving.cli.votes.open_client", lambda _: client)
     monkeypatch.setattr("serving.cli.votes.find_person", lambda _, person: person)

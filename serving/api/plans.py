@@ -1,0 +1,171 @@
+"""A planner's plan: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
+
+from functools import partial
+from typing import Self, override
+
+from pydantic import AwareDatetime, ConfigDict, Field, model_validator
+
+from negotiation.config import RoomRequest
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from parley.attributes import OptionAttributes, Price
+from parley.errors import RequestError
+from parley.identity import PersonId, ProjectId, Title, fit_title
+from parley.issues.request import IssueRequest, OptionRequest
+from parley.issues.yes_no import YesNoIssue
+from parley.options import Candidate
+from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, check_deadline
+from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
+from parley.schedule import Timestamp
+from serving.api.operation import operation, route
+from serving.api.room_setup import configure_room, require_group
+from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
+from serving.api.schema import FreeText, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import if_present, in_project, manages_room, shares_project
+from serving.services import Services
+
+_MAX_NAME_LENGTH = 190
+
+
+class PlanItem(Schema):
+    """A feature, task, journey or meal."""
+
+    label: Title = Field(max_length=300)
+    owner: Title | None = Field(None, max_length=200, description="The name of who does the work.")
+    hours: float | None = Field(None, gt=0, le=10_000, description="How long the work takes in all.")
+    start: Timestamp | None = Field(None, description="With `end`: when people must attend.")
+    end: Timestamp | None = None
+    price: Price | None = None
+
+    def describe(self) -> str:
+        """Return it as one line of a plan."""
+        details = []
+        if self.owner:
+            details.append(f"done by {self.owner}")
+        if self.hours:
+            details.append(f"{self.hours:g} hours")
+        if self.start:
+            details.append(f"from {self.start.isoformat(' ', 'minutes')}")
+        if self.end:
+            details.append(f"until {self.end.isoformat(' ', 'minutes')}")
+        if self.price:
+            details.append(self.price.description)
+        return f"{self.label} ({', '.join(details)})" if details else self.label
+
+    def to_issue(self) -> IssueRequest:
+        """Return it as a question of yes or no in a poll."""
+        attributes = OptionAttributes(prices=(self.price,) if self.price else ())
+        yes = OptionRequest(label="yes", start=self.start, end=self.end, attributes=attributes)
+        name = fit_title(self.describe(), _MAX_NAME_LENGTH)
+        return IssueRequest(name=name, kind="yes_no", options=(yes, OptionRequest(label="no")))
+
+
+class PlanTextIn(Schema):
+    """A whole plan."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Barbecue", "text": "- Grilled corn"}]})
+    title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description="The plan in one sentence.")
+    text: FreeText = Field("", max_length=20_000, description="Markdown, with one point on a line. It needs an LLM.")
+    items: list[PlanItem] = Field([], max_length=100, description="Each becomes a further line of the text.")
+
+    @model_validator(mode="after")
+    def _require_content(self) -> Self:
+        """Reject a plan that has neither text nor items."""
+        if not (self.text.strip() or self.items):
+            raise ValueError("give the plan's `text`, or its `items`")
+        return self
+
+    def to_submission(self) -> PlanSubmitted:
+        """Return it as one text."""
+        lines = [self.text.strip(), *(f"- {item.describe()}" for item in self.items)]
+        return PlanSubmitted(title=self.title, text="\n".join(lines).strip())
+
+
+class PlanIn(PlanTextIn):
+    """A plan for a project."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn"}]}]}
+    )
+    project: ProjectId
+    participants: list[PersonId] = Field([], max_length=MAX_PARTICIPANTS, description="Defaults to all members.")
+
+
+class PutPlanIn(Schema):
+    """How long people have to answer."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{}]})
+    closes_at: AwareDatetime | None = Field(default=None, description="The deadline. Default: in three days.")
+
+
+_DEFAULT_DEADLINE = PutPlanIn()
+
+
+@route("POST /plans", status=202, errors=[400, 404], core=True)
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def submit_plan(services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None) -> RoomOut:
+    """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
+
+    GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM, the room is instead a poll that
+    waits for people, with a yes or no for each of at most eight `items`.
+    Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    plan = body.to_submission() if services.adapters.model else None
+    configure = partial(_configure_plan, body, services)
+    return present_opened(await create_room(body, configure, services, access, idempotency_key, plan=plan))
+
+
+@route("PUT /rooms/{id}/plan", status=202, errors=[404, 409], core=True)
+@operation(manages_room("id"), limit="rooms")
+async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTextIn) -> SubmissionOut:
+    """Replace a plan by its next version. The twins check it, and whoever has agreed is asked again."""
+    await _require_plan(id, services, "Cancel it, and submit the new plan.")
+    receipt = await services.rooms.submit(id, body.to_submission())
+    return SubmissionOut(id=receipt.id)
+
+
+@route("POST /rooms/{id}/plan/put", status=202, errors=[404, 409], core=True)
+@operation(manages_room("id"), limit="rooms")
+async def put_plan_to_people(
+    services: Services, access: Access, id: Uid, body: PutPlanIn = _DEFAULT_DEADLINE
+) -> SubmissionOut:
+    """Ask the people to agree or object. The room closes once all agree, or at the deadline."""
+    config = await _require_plan(id, services, "Wait for its result, or close it.")
+    if not (config.is_under_review or body.closes_at):  # A retry does not move the deadline.
+        return SubmissionOut(id=None)
+
+    now = services.adapters.clock.now()
+    check_deadline(body.closes_at, now)
+    receipt = await services.rooms.submit(id, DeadlineChanged(closes_at=body.closes_at or now + DEFAULT_WAIT))
+    return SubmissionOut(id=receipt.id)
+
+
+async def _require_plan(room: str, services: Services, advice: str) -> RoomConfig:
+    """Return the configuration of a room in which a planner writes the proposal, or raise RequestError (409)."""
+    config = (await services.rooms.view(room)).config
+    if not config.is_plan:
+        raise RequestError("This room has no planner's text. Without an LLM, a plan is a poll.", 409, advice)
+    return config
+
+
+async def _configure_plan(body: PlanIn, services: Services, room: str) -> RoomConfig:
+    """Build the configuration of a plan's room, under the ID `room`. Raises RequestError (400, 404, 422)."""
+    people = body.participants or (await services.adapters.registry.get_project(body.project)).members
+    request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
+    if services.adapters.model:
+        config = await configure_room(room, request.replace(mode="debate"), _WholePlan(), services)
+        return config.replace(is_plan=True, read_by="planner")
+
+    if body.text.strip():
+        raise RequestError("Reading a plan's text needs an LLM.", 422, "Give its points as `items` instead.")
+    poll = request.replace(issues=[item.to_issue() for item in body.items], wait_for_people=True)
+    return await configure_room(room, poll, services.parser, services)
+
+
+class _WholePlan(QuestionParser):
+    """Stands in for the parser: a plan asks only whether to adopt it, and its room reads the facts of each version."""
+
+    @override
+    async def parse(self, request: ParseRequest) -> ParsedQuestion:
+        issue = YesNoIssue(name="plan", subject=Candidate(id="plan", label=request.question))
+        return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by="model")

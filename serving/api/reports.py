@@ -1,0 +1,217 @@
+"""A room in short, for programs. HTTP, MCP and A2A all return this report."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer, BallotRow
+from negotiation.view import RoomState
+from parley.rooms.config import Mode, RoomStatus
+from parley.rooms.outcomes import Outcome, PersonResponse
+from parley.rooms.public import DatedTask, GridRow, Public, PublicMessage, RecordSection
+from parley.rooms.public_debate import ImpossibleLine, ShownProposal, TwinView
+from serving.api.operation import operation, route
+from serving.api.participants import OwnBallot, get_ballot
+from serving.api.rooms import ReadAs, WaitSeconds, get_room_details, wait_for_room
+from serving.api.schema import Uid
+from serving.auth.access import Access
+from serving.auth.rules import in_room
+from serving.services import Services
+
+_MAX_MESSAGES = 50
+
+_Seen = Annotated[int | None, Field(ge=0, description="Your last `message_count`. A new message then ends the wait.")]
+
+
+class ReportedMessage(Public):
+    """What somebody has said in a room."""
+
+    speaker: str = Field(description="Such as “Ana”, “Ana's twin” or “The mediator”.")
+    kind: str = Field(description="`position`, `question`, `reply`, `proposal`, `objection` or `comment`.")
+    text: str
+
+
+class ReportedQuestion(Public):
+    """What you are asked in private. Answer it with POST /people/{uid}/answers."""
+
+    id: str
+    text: str
+    sentence: str = Field(description="What the others would be told, if it asks for your permission.")
+    answers: tuple[str, ...]
+
+
+class ReportedOption(Public):
+    """One row of your ballot."""
+
+    option: str
+    answer: BallotAnswer | None
+    twin_suggests: BallotAnswer | None
+    caution: str
+
+
+class ReportedBallot(Public):
+    """Your ballot in a poll."""
+
+    options: tuple[ReportedOption, ...]
+    notice: str = Field(description="Who will see the vote. Always show it.")
+    version: int
+
+
+class OwnReport(Public):
+    """Your part in a room. Nobody else sees it."""
+
+    response: PersonResponse = Field(description="Your own answer to the room as it stands.")
+    is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
+    for_you: tuple[str, ...] = Field(description="Your tasks, times and costs.")
+    twin: TwinView | None = Field(default=None, description="What your twin makes of the proposal.")
+    reasons: tuple[str, ...] = Field(default=(), description="Your entries that speak against it.")
+    objection: str = Field(default="", description="A draft for you to edit and send.")
+    questions: tuple[ReportedQuestion, ...] = ()
+    ballot: ReportedBallot | None = None
+
+
+class RoomReport(Public):
+    """Where a room stands. GET /rooms/{id}/details has all the rest."""
+
+    room_id: str
+    project: str
+    title: str
+    question: str
+    mode: Mode
+    status: Literal[RoomStatus, "counting"] = Field(description="`counting`: the twins are at work, so read it again.")
+    result: str = Field(description="The decision or what leads, and how firm it is, in words.")
+    outcome: Outcome | None = Field(default=None, description="Set once the room has closed.")
+    winner: str | None = Field(default=None, description="The label of what has won or, in a poll, leads.")
+    provisional: bool = Field(default=False, description="It may not be possible for somebody.")
+    best_guess: bool = Field(default=False, description="It may change if people answer.")
+    closes_at: datetime | None = None
+
+    proposal: ShownProposal | None = Field(default=None, description="That of a debate or a plan.")
+    agreed: tuple[str, ...] = Field(default=(), description="The IDs of those who have agreed to it in person.")
+    objections: tuple[ReportedMessage, ...] = Field(default=(), description="What was said in reply to it.")
+    impossible: tuple[ImpossibleLine, ...] = Field(default=(), description="The lines of a plan that break a limit.")
+    is_under_review: bool = Field(default=False, description="It is a plan that has yet to be put to the people.")
+    has_failed: bool = Field(default=False, description="No proposal came about. Ask for a pass, or hold a poll.")
+    next_pass_at: datetime | None = Field(default=None, description="When the twins will debate what is new.")
+
+    record: tuple[RecordSection, ...] = Field(default=(), description="The reasons for a poll's result.")
+    votes: tuple[str, ...] = Field(default=(), description="Those cast by hand in a public poll, by option.")
+    timeline: tuple[DatedTask, ...] = Field(default=(), description="A poll's tasks, if they have dates.")
+
+    conversation: tuple[ReportedMessage, ...] = Field(default=(), description="The latest 50 messages, oldest first.")
+    message_count: int = 0
+    you: OwnReport | None = Field(default=None, description="Null unless you take part.")
+
+
+@route("GET /rooms/{id}", errors=[404], core=True)
+@operation(in_room("id"))
+async def get_room(
+    services: Services, access: Access, id: Uid, person: ReadAs = None, wait_s: WaitSeconds = 0, seen: _Seen = None
+) -> RoomReport:
+    """Get a room's status, its conversation, its proposal or its poll's result, and your own part."""
+    if wait_s:
+        async with access.hold_stream():
+            await wait_for_room(services, access, id, wait_s, seen)
+
+    state = await get_room_details(services, access, id, person=person)
+    report = report_room(state)
+    reader = person or access.caller.person
+    if reader is None or reader not in state.people.participants:
+        return report
+
+    own = _report_own_part(state)
+    if state.debate is None and (state.status == "open" or state.you.may_reopen):
+        own = own.replace(ballot=_report_ballot(await get_ballot(services, access, id, reader)))
+    return report.replace(you=own)
+
+
+def report_room(state: RoomState) -> RoomReport:
+    """Shorten a room to its report, without the reader's own part."""
+    report = RoomReport(
+        room_id=state.room_id,
+        project=state.project,
+        title=state.title,
+        question=state.question,
+        mode="debate" if state.debate else "poll",
+        status="counting" if state.progress.text else state.status,
+        result=" ".join(filter(None, (state.record.headline, state.record.count, state.follow_up.superseded))),
+        winner=state.winner,
+        closes_at=state.progress.closes_at,
+        record=state.record.sections,
+        votes=tuple(_describe_votes(row, state) for row in state.grid.rows if row.votes) if state.grid else (),
+        conversation=tuple(map(_report_message, state.conversation[-_MAX_MESSAGES:])),
+        message_count=len(state.conversation),
+    )
+
+    if result := state.result:
+        report = report.replace(
+            outcome=result.outcome if state.status == "closed" else None,
+            provisional=result.provisional,
+            best_guess=result.best_guess,
+            timeline=() if state.debate else result.timeline,
+        )
+    if debate := state.debate:
+        report = report.replace(
+            proposal=debate.proposal,
+            agreed=debate.agreed,
+            objections=_list_objections(state.conversation),
+            impossible=debate.impossible,
+            is_under_review=debate.is_under_review,
+            has_failed=debate.has_failed,
+            next_pass_at=state.progress.next_pass_at,
+        )
+    return report
+
+
+def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
+    """Map the label of each ballot row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
+    rows = {}
+    for section in ballot.sections:
+        for row in section.rows:
+            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
+            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
+            rows[label] = (section.issue, row)
+    return rows
+
+
+def _report_message(message: PublicMessage) -> ReportedMessage:
+    text = "(withdrawn)" if message.is_withdrawn else message.text
+    return ReportedMessage(speaker=message.label, kind=message.kind, text=text)
+
+
+def _list_objections(conversation: Sequence[PublicMessage]) -> list[ReportedMessage]:
+    """Return what twins and people have replied to the latest proposal."""
+    posts = [message.id for message in conversation if message.kind == "proposal"]
+    return [_report_message(message) for message in conversation if message.replies_to in posts[-1:]]
+
+
+def _report_own_part(state: RoomState) -> OwnReport:
+    """Report a participant's answer and questions and, in a debate, what their twin makes of the proposal."""
+    you = state.you
+    own = OwnReport(response=you.response, is_asked_again=you.is_asked_again, for_you=tuple(you.for_you))
+    if state.debate and state.debate.you:
+        answer = state.debate.you
+        questions = ReportedQuestion.pick_each(answer.questions)
+        return own.replace(twin=answer.twin, reasons=answer.reasons, objection=answer.objection, questions=questions)
+
+    asked = state.result.questions if state.result and state.status == "open" else ()
+    placed = [question.place_in(state.room_id, state.title) for question in asked]
+    return own.replace(questions=ReportedQuestion.pick_each(placed))
+
+
+def _report_ballot(ballot: OwnBallot) -> ReportedBallot:
+    """Report a ballot's options with the person's answers and their twin's suggestions."""
+    warning = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
+    options = []
+    for label, (_, row) in name_rows(ballot).items():
+        caution = warning if row.in_doubt else ""
+        options.append(ReportedOption(option=label, answer=row.answer, twin_suggests=row.suggested, caution=caution))
+    return ReportedBallot(options=tuple(options), notice=ballot.notice, version=ballot.version)
+
+
+def _describe_votes(row: GridRow, state: RoomState) -> str:
+    """Write the votes on one option as a line, such as "Pizza: Ana yes, Ben no"."""
+    votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
+    return f"{row.label}: {', '.join(votes)}"
