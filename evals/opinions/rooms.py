@@ -14,8 +14,6 @@ from random import Random
 from statistics import fmean
 from typing import NamedTuple
 
-from negotiation.mediator_llm import build_mediator
-
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
@@ -194,6 +192,7 @@ class _Poll:
         request = {
             "project": PROJECT.id,
             "question": _QUESTION,
+            "mode": "poll",
             "wait_for_people": waits,
             "issues": [IssueRequest(name="statement", kind="choice", options=options)],
         }
@@ -204,7 +203,6 @@ class _Poll:
         self._paper = BallotPaper(self._config.proposal.issues, ())
         self._panel = panel
         self._twins = dict(zip(_PEOPLE, twins, strict=True))
-        self._mediator = build_mediator(model)
 
         self._clock = FixedClock(NOW)
         self._leases = VolatileLeases()
@@ -215,7 +213,7 @@ class _Poll:
     async def count(self) -> _Result:
         """Run the room to its next result."""
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
-        result = await Room(self._config, self._twins, journal, PlainTeam, self._mediator).run()
+        result = await Room(self._config, self._twins, journal, PlainTeam).run()
         if result.llm_failure or result.tally.absences or result.outcome == "failed":
             raise ValueError(f"a twin or its LLM failed: {result.llm_failure or result.outcome}")
 
