@@ -67,11 +67,15 @@ class ProjectBriefing(Value):
         notes: Its description, its current notes, newest first, and the shared passages nearest to the question.
         conversation: Its latest messages and those nearest to the question, as "Name: text", oldest first.
         decisions: The standing decisions that bear on the question, by ID, each with its question and full wording.
+        protected: The IDs of those that this room cannot replace, because it leaves out members who made them.
+        sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
     """
 
     notes: tuple[str, ...] = ()
     conversation: tuple[str, ...] = ()
     decisions: dict[str, str] = Field(default_factory=dict)
+    protected: tuple[str, ...] = ()
+    sources: tuple[str, ...] = ()
 
 
 ContextStatus = Literal["violated", "unknown", "met", "not_applied"]

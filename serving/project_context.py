@@ -25,6 +25,7 @@ _CONVERSATION_CHARS = 8_000
 _DECISION_CHARS = 16_000
 
 _TO_BE_REPLACED = "The organiser has opened this room to replace this decision."
+_PROTECTED = "This room cannot replace it, because not everybody who made it takes part."
 
 log = logging.getLogger(__name__)
 
@@ -56,14 +57,28 @@ class ProjectContextService:
 
         topic = " ".join([asked.question, *asked.list_labels()])
         named = asked.project_context.supersedes
+        project = await self._adapters.registry.get_project(asked.project)
+        absent = set(project.members).difference(asked.participants)
         decisions = {}
+        protected = []
         for entry in await self.find_decisions(asked.project, topic, named, room=asked.room):
             id = entry.decision.id
-            decisions[id] = f"{entry.describe()}\n{_TO_BE_REPLACED}" if id in named else entry.describe()
+            decisions[id] = entry.describe()
+            if id in named:
+                decisions[id] += f"\n{_TO_BE_REPLACED}"
+            elif absent.intersection(entry.voters):
+                decisions[id] += f"\n{_PROTECTED}"
+                protected.append(id)
 
-        notes = tuple(note.quote for note in await self.load_notes(asked.project, topic))
+        notes = await self.load_notes(asked.project, topic)
         conversation = await self._load_conversation(asked.project, topic)
-        return ProjectBriefing(notes=notes, conversation=conversation, decisions=decisions)
+        return ProjectBriefing(
+            notes=tuple(note.quote for note in notes),
+            conversation=tuple(message.quote for message in conversation),
+            decisions=decisions,
+            protected=tuple(protected),
+            sources=(*decisions, *(text.source for text in (*notes, *conversation))),
+        )
 
     async def load_notes(self, project: str, topic: str) -> list[ContextCitation]:
         """Return the project's description, its newest notes, and the shared passages that are nearest to a topic."""
@@ -95,13 +110,12 @@ class ProjectContextService:
         of_others = [entry for entry in ranked if entry.decision.room_id != room]
         return take_fitting(of_others, lambda entry: len(entry.describe()), _DECISION_CHARS)
 
-    async def _load_conversation(self, project: str, topic: str) -> tuple[str, ...]:
+    async def _load_conversation(self, project: str, topic: str) -> list[ContextCitation]:
         """Return the latest messages and those nearest to a topic as "Name: text", oldest first."""
         latest = await MessageStore(self._adapters.postgres, project).list_latest(_LATEST_MESSAGES)
         ids = [str(message.id) for message in latest]
         lines = await read_conversation(self._adapters.journal, self._adapters.registry, project, topic, ids)
-        newest_first = (line[:_TEXT_CHARS] for line in reversed(lines))
-        return tuple(reversed(take_fitting(newest_first, len, _CONVERSATION_CHARS)))
+        return _fit(reversed(lines), _CONVERSATION_CHARS)[::-1]  # The newest are kept.
 
 
 def _fit(texts: Iterable[ContextCitation], max_chars: int) -> list[ContextCitation]:

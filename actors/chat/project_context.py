@@ -189,8 +189,8 @@ async def search_shared_documents(journal: ChatJournal, project: str, query: str
 
 async def read_conversation(
     journal: ChatJournal, people: PeopleLookup, project: str, query: str, ids: Sequence[str]
-) -> list[str]:
-    """Return as "Name: text" a project's messages with these IDs and its best matches of a query, oldest first.
+) -> list[ContextCitation]:
+    """Quote as "Name: text" a project's messages with these IDs and its best matches of a query, oldest first.
 
     Withdrawn messages and withheld sentences are left out. Raises SyncError.
     """
@@ -204,7 +204,7 @@ async def read_conversation(
         name = await _load_name(people, message.by) if message.by else PLANNER
         # On one line, so that nobody's words can pose as another speaker.
         if text := " ".join(remove_withheld(message.text, match.withheld).split()):
-            lines.append(f"{name}: {text}")
+            lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {text}"))
     return lines
 
 

@@ -255,11 +255,12 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     facts = _read_facts(question, briefing.now, answer.facts)
     resolution = Resolution(headline=" ".join(answer.headline.split()), decision=answer.decision.strip(), facts=facts)
     decisions = list(briefing.project.decisions)
+    replaces = [get_numbered(decisions, number, "standing decision") for number in answer.replaces]
     return Proposal(
         resolution=resolution.identify(),
         explanation=answer.explanation.strip(),
         picks=tuple(picks),
-        replaces=tuple(get_numbered(decisions, number, "standing decision") for number in answer.replaces),
+        replaces=tuple(id for id in replaces if id not in briefing.project.protected),
     )
 
 

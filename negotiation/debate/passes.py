@@ -87,7 +87,7 @@ class Pass:
     async def hold(self) -> PassOutcome:
         """Hold the pass, and journal how it ended. Raises RoundSuperseded if words are withdrawn meanwhile."""
         debate = self._debate
-        await self.journal.write(PassStarted(caused_by=tuple(list_causers(debate))))
+        await self.journal.write(PassStarted(caused_by=tuple(list_causers(debate)), read=self.twins.briefing.sources))
         try:
             outcome = await (self._review_plan() if debate.config.is_plan else self._negotiate())
         except LlmError as error:

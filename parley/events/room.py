@@ -36,10 +36,16 @@ class ContextRead(Event):
 
 
 class PassStarted(Event):
-    """A pass of a debate begins. It counts against the people by whom it is `caused_by`."""
+    """A pass of a debate begins.
+
+    Attributes:
+        caused_by: The people against whom it counts.
+        read: The journal IDs of what the mediator reads of the project. Erasing one of them erases what it wrote.
+    """
 
     kind: Literal["pass_started"] = "pass_started"
     caused_by: tuple[str, ...] = ()
+    read: tuple[str, ...] = ()
 
 
 class PositionWritten(Event):

@@ -53,7 +53,7 @@ _HAS_SEVERAL_SENTENCES = (
     ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
 )
 _WRITTEN_BY_ROOMS = ResultRemembered | TimeBooked
-_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
+_CITED_KINDS = (NoteAdded.get_kind(), MessagePosted.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
 _ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "

@@ -1,0 +1,107 @@
+"""What the LLM mediator sends, and how its scripted answers are read."""
+
+import json
+from collections.abc import AsyncGenerator, Sequence
+from dataclasses import dataclass, field, replace
+
+import pytest
+
+from negotiation.debate.mediator import Briefing
+from negotiation.debate.mediator_llm import LlmMediator
+from parley.context import ProjectBriefing
+from parley.errors import LlmUnusable
+from parley.ports import ChatMessage
+from parley.records import Value
+from parley.rooms.debate import Source
+from tests.fakes.debaters import make_proposal
+from tests.fakes.room_people import OPENED_AT, issue, make_config
+
+QUESTION = make_config(["ana", "ben"], {"issues": [issue("dinner", "pizza", "sushi")]}, timezone="Europe/Rome").proposal
+BRIEFING = Briefing(QUESTION, OPENED_AT)
+PIZZA = {"headline": "We have pizza.", "decision": "- At Luigi"}
+
+
+@dataclass
+class Repeating:
+    """A model that always gives one scripted answer."""
+
+    answer: dict[str, object]
+    requests: list[Sequence[ChatMessage]] = field(default_factory=list[Sequence[ChatMessage]])
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        self.requests.append(messages)
+        return json.dumps(self.answer)
+
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        raise NotImplementedError
+
+
+async def test_open_and_confidential_entries_are_told_apart():
+    model = Repeating(PIZZA)
+    note = [Source(id="1", text="Has an oven", is_open=True), Source(id="2", text="At most 10 euros")]
+    await LlmMediator(model).propose(replace(BRIEFING, notes={"ana": note}, confided={"ben": ["No fish"]}))
+
+    data = json.loads(model.requests[0][1].content)
+    assert data["told_openly"] == {"Ana": ["Has an oven"]}
+    assert data["in_confidence"] == {"Ana": ["At most 10 euros"], "Ben": ["No fish"]}
+
+
+async def test_facts_are_read_in_the_rooms_zone_and_by_name():
+    facts = {
+        "meetings": [{"label": "Dinner", "start": "2026-06-05T19:00", "end": "2026-06-05T21:00"}],
+        "costs": [{"label": "Club", "amount": 24, "currency": "EUR", "per": "month", "members": ["ana"]}],
+        "tasks": [{"label": "Book", "owner": "Ben", "last_day": "2026-06-03"}],
+    }
+    move = await LlmMediator(Repeating(PIZZA | {"facts": facts, "picks": ["Pizza", "soup"]})).propose(BRIEFING)
+
+    assert move.proposal
+    assert move.proposal.picks == ("pizza",)
+    assert move.proposal.resolution.facts.meetings[0].start.isoformat() == "2026-06-05T19:00:00+02:00"
+    assert move.proposal.resolution.list_lines(QUESTION)[3:] == [
+        "Club: 24 EUR per month, for Ana",
+        "Book: Ben, 1 Jun to 3 Jun 2026",
+    ]
+
+
+async def test_a_kept_decision_is_copied_word_for_word():
+    standing = make_proposal("We have sushi.")
+    answer = PIZZA | {"keeps_decision": True, "explanation": "Ana disagrees."}
+    move = await LlmMediator(Repeating(answer)).propose(replace(BRIEFING, standing=standing))
+
+    assert move.proposal == standing.replace(explanation="Ana disagrees.")
+
+
+async def test_a_decision_of_absent_members_is_not_replaced():
+    project = ProjectBriefing(decisions={"ours": "Sushi", "theirs": "No dinners"}, protected=("theirs",))
+    move = await LlmMediator(Repeating(PIZZA | {"replaces": [1, 2]})).propose(replace(BRIEFING, project=project))
+
+    assert move.proposal
+    assert move.proposal.replaces == ("ours",)
+
+
+async def test_only_those_who_may_be_asked_get_one_question():
+    asked = [{"member": name, "text": text} for name, text in [("Ana", "A?"), ("Ana", "B?"), ("Ben", "C?")]]
+    move = await LlmMediator(Repeating(PIZZA | {"ask_people": asked})).propose(replace(BRIEFING, may_ask=["ana"]))
+
+    assert [(question.person, question.text) for question in move.to_people] == [("ana", "A?")]
+
+
+@pytest.mark.parametrize(
+    ("answer", "complaint"),
+    [
+        ({"ask_people": [{"member": "Ana", "text": "Can you?"}]}, "propose now"),
+        ({"ask_twins": [{"text": "Who cooks?"}]}, "propose now"),
+        (PIZZA | {"ask_people": [{"member": "Ana", "text": "word " * 60}]}, "at most 59 words"),
+        (PIZZA | {"facts": {"tasks": [{"label": "Book", "owner": "Zoe"}]}}, "'Zoe' is not among"),
+        (
+            PIZZA | {"facts": {"meetings": [{"label": "X", "start": "2026-01-01T10:00", "end": "2026-01-01T11:00"}]}},
+            "not past",
+        ),
+    ],
+)
+async def test_a_wrong_answer_is_sent_back_with_what_to_correct(answer: dict[str, object], complaint: str):
+    model = Repeating(answer)
+    with pytest.raises(LlmUnusable):
+        await LlmMediator(model).propose(replace(BRIEFING, may_ask=["ana"]))
+
+    assert complaint in model.requests[1][-1].content
