@@ -4,6 +4,8 @@ from collections.abc import Collection, Mapping
 from datetime import datetime
 
 from negotiation.ballots import build_ballot_form, fill_ballot, find_twin_ratings
+from negotiation.debate import count
+from negotiation.debate.state import Debate
 from negotiation.messages import write_withdrawal
 from negotiation.outcomes.responses import find_response
 from negotiation.people.ballot_form import BallotSection, Ratings
@@ -38,6 +40,8 @@ class OwnView:
     @property
     def has_answered(self) -> bool:
         """Whether they have given an answer that holds for what leads."""
+        if self._history.get_config().has_debate:
+            return count.find_response(Debate(self._history), self._person) != "none"
         return find_response(self._history, self._person) != "none"
 
     @property

@@ -207,7 +207,8 @@ class DebateView:
         post = announce(debate.proposal).id if debate.proposal else None
         said = [message for message in self._history.conversation.list_messages() if message.person == person]
         objections = [message.text for message in said if message.kind == "objection" and message.replies_to == post]
-        questions = [asked for asked in self._result.questions if asked.person == person]
+        waiting = self._result.questions if self._history.status == "open" else self._history.list_open_questions()
+        questions = [asked for asked in waiting if asked.person == person]
         return OwnAnswer(
             response=response,
             is_asked_again=bool(debate.proposal) and response == "none" and person in debate.answers,

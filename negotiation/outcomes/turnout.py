@@ -6,6 +6,7 @@ from negotiation.outcomes.responses import find_response, judge_response
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import CountState, RoomHistory
 from parley.identity import is_sample
+from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Turnout
 from parley.rooms.results import Result
 from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
@@ -17,7 +18,7 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     counted = (record.result.turnout for record in reversed(history.rounds) if record.result)
     turnout = next(filter(None, counted), None)
     if turnout is None and config.wait_for_people:
-        turnout = Turnout(answered=0, expected=config.expected)
+        turnout = Turnout(answered=0, expected=_find_group_size(config))
     if turnout is None or history.status != "open" or history.is_settled:
         return turnout
 
@@ -38,12 +39,22 @@ def count_turnout(
     present -= {person for person in present if is_sample(person) and not votes[person].has_responded}
     responses = [judge_response(votes[person], result, is_secret=config.is_secret) for person in present]
     answered = sum(response != "none" for response in responses)
-    if config.expected is None or any(reopening.stays_open for reopening in history.list_since_closing(Reopened)):
+    stays_open = any(reopening.stays_open for reopening in history.list_since_closing(Reopened))
+    if stays_open or _find_group_size(config) is None:
         return Turnout(answered=answered, expected=None)
+    if config.expected is None:
+        return Turnout(answered=answered, expected=max(len(present), 1))
 
     gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
     seated = min(config.expected, len(present))  # a newcomer may have taken a free seat
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
+
+
+def _find_group_size(config: RoomConfig) -> int | None:
+    """Return the number that was set, or else that of the participants. None if a link may bring any number more."""
+    seated = len(config.proposal.participants)
+    awaits_link = config.proposal.admits_guests or seated < 2
+    return config.expected or (None if awaits_link else seated)
 
 
 def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:

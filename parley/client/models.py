@@ -991,6 +991,7 @@ class InvitationOut(Model):
     room: str | None = None
     """The one that the other fields describe."""
     status: Literal["draft", "open", "closed", "cancelled"] | None = None
+    mode: Literal["debate", "poll"] | None = None
     version: int | None = None
     """The ballot's. Send it with the vote."""
     question: str | None = None
@@ -1000,6 +1001,11 @@ class InvitationOut(Model):
     notice: str = ""
     """Who will see the vote. Show it with the ballot."""
     ballot: list[BallotSection] = Field(default_factory=list)
+    """That of a poll."""
+    proposal: ShownProposal | None = None
+    """That of an open debate, if you can join at once. Send its `id` as `agree`."""
+    is_debate_pending: bool = False
+    """The twins are debating, so the proposal may change."""
 
 
 class InvitedRoom(Model):
@@ -2356,6 +2362,7 @@ class RoomReport(Model):
     conversation: list[ReportedMessage]
     """The latest 50 messages, oldest first."""
     message_count: int
+    """Send it back as `seen`."""
     you: OwnReport | None
     """Null unless you take part."""
 

@@ -752,9 +752,15 @@ class Operations:
         Closing a closed room again has no effect.
         """
 
-    @operation("GET", "/rooms/{id}/details", query=["as_of", "person", "wait_s"])
+    @operation("GET", "/rooms/{id}/details", query=["as_of", "person", "wait_s", "seen"])
     def get_room_details(
-        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
+        self,
+        id: str,
+        *,
+        as_of: datetime | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        wait_s: float = NOT_GIVEN,
+        seen: int | None = NOT_GIVEN,
     ) -> models.RoomState:
         """Get all of a room that you may see: its options, conversation, proposal, result and record."""
 

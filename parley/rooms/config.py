@@ -75,8 +75,8 @@ class RoomTerms(Value):
     )
     wait_for_people: bool = Field(
         default=False,
-        description="Stay open until the `expected` people have answered, the organiser closes the room, or its "
-        "deadline comes. Otherwise it closes when the twins have finished. `expected` and `closes_at` imply it",
+        description="Stay open until everybody agrees or, in a poll, has answered, until the organiser closes it, or "
+        "until its deadline. Otherwise it closes when the twins have finished. `expected` and `closes_at` imply it",
     )
     closes_at: AwareDatetime | None = Field(
         default=None, description="The deadline. Default: in three days, and before the earliest option"
@@ -86,8 +86,8 @@ class RoomTerms(Value):
         default=None,
         ge=2,
         le=MAX_PARTICIPANTS,
-        description="The size of the group, with those who have yet to join. The room closes when so many "
-        "have answered in person",
+        description="The size of the group, with those who have yet to join. Without it, a room with a link "
+        "stays open until it is closed, or until its deadline",
     )
 
     @property

@@ -13,8 +13,9 @@ from negotiation.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
-from parley.rooms.config import RoomStatus
+from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Turnout
+from parley.rooms.public_debate import ShownProposal
 from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.api.operation import operation, route
@@ -25,6 +26,7 @@ from serving.api.submissions.ballots import VoteIn, predict_ratings
 from serving.api.submissions.seats import JoinOut, end_consent, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
+from serving.auth.tokens import LOCAL_ISSUER
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
 
@@ -87,7 +89,7 @@ class JoinIn(Schema):
     room: RoomId | None = Field(None, description="Join only this one of the link's rooms. Defaults to all.")
     vote: VoteIn | None = Field(None, description="With a room's link: cast in the same step as taking the seat.")
     agree: str | None = Field(
-        None, max_length=128, description="Instead of a vote: the ID of a debate's proposal. If it has changed: 409."
+        None, max_length=128, description="Instead of a vote: the invitation's `proposal.id`. If it has changed: 409."
     )
 
     @model_validator(mode="after")
@@ -119,13 +121,18 @@ class InvitationOut(Schema):
     rooms: list[InvitedRoom] = Field(default=[], description="All to which the link leads you, newest first.")
     room: RoomId | None = Field(default=None, description="The one that the other fields describe.")
     status: RoomStatus | None = None
+    mode: Mode | None = None
     version: int | None = Field(None, description="The ballot's. Send it with the vote.")
     question: str | None = None
     timezone: str | None = None
     turnout: Turnout | None = None
     secret: bool = False
     notice: str = Field(default="", description="Who will see the vote. Show it with the ballot.")
-    ballot: list[BallotSection] = Field(default=[])
+    ballot: list[BallotSection] = Field(default=[], description="That of a poll.")
+    proposal: ShownProposal | None = Field(
+        default=None, description="That of an open debate, if you can join at once. Send its `id` as `agree`."
+    )
+    is_debate_pending: bool = Field(default=False, description="The twins are debating, so the proposal may change.")
 
 
 _WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
@@ -230,6 +237,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     invitation.question = config.proposal.question
     invitation.timezone = config.proposal.timezone
     invitation.status = view.status
+    invitation.mode = config.mode
     invitation.turnout = view.turnout
 
     invitation.has_joined = person in config.proposal.participants
@@ -237,6 +245,14 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     is_new_guest = not (invitation.has_joined or is_member)
     invitation.needs_approval = is_new_guest and (link.needs_approval or has_expected_size(config))
     invitation.is_waiting = await services.seats.find_request(config.proposal.room, person or "") is not None
+
+    if config.has_debate:
+        invitation.notice = "Everybody in the room sees who has agreed."
+        invitation.is_debate_pending = not view.is_settled
+        has_account = person or services.settings.auth.issuer in (None, LOCAL_ISSUER)  # Or the link gives them one.
+        if has_account and view.status == "open" and not (invitation.needs_approval or config.is_under_review):
+            invitation.proposal = _present_proposal(view, person)
+        return invitation
 
     invitation.version = view.own.ballot_version
     invitation.secret = config.is_secret
@@ -246,6 +262,12 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
         predicted = await predict_ratings(services, person, view.own.build_ballot_question())
     invitation.ballot = view.own.fill_ballot(predicted)
     return invitation
+
+
+def _present_proposal(view: RoomView, person: str | None) -> ShownProposal | None:
+    """Return the proposal as a guest would read it, without what has changed in it."""
+    debate = view.show_to(Reader(person, insider=True, is_guest=True)).build_state().debate
+    return debate.proposal.replace(added=(), removed=()) if debate and debate.proposal else None
 
 
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:

@@ -3,7 +3,7 @@
 from pydantic import Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
-from negotiation.people.ballot_form import BallotSection
+from negotiation.people.ballot_form import BallotRow, BallotSection
 from negotiation.people.config_changes import check_can_remove
 from parley.errors import RequestError
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
@@ -32,6 +32,16 @@ class OwnBallot(Schema):
     notice: str = Field(description="Who will see the vote. Always show it.")
     ratings: list[OwnRating] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
     vetoes: list[OwnVeto] | None = Field(None, description="With `reasons`: the person's vetoes in the latest result.")
+
+    def name_rows(self) -> dict[str, tuple[str, BallotRow]]:
+        """Map the label of each row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
+        rows = {}
+        for section in self.sections:
+            for row in section.rows:
+                is_clear = len(self.sections) == 1 or row.option.label == section.issue
+                label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
+                rows[label] = (section.issue, row)
+        return rows
 
 
 @route("PUT /rooms/{id}/participants/{uid}", status=204, errors=[404, 409])

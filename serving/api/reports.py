@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer, BallotRow
+from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer
 from negotiation.view import RoomState
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Outcome, PersonResponse
@@ -14,15 +14,13 @@ from parley.rooms.public import DatedTask, GridRow, Public, PublicMessage, Recor
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal, TwinView
 from serving.api.operation import operation, route
 from serving.api.participants import OwnBallot, get_ballot
-from serving.api.rooms import ReadAs, WaitSeconds, get_room_details, wait_for_room
+from serving.api.rooms import ReadAs, Seen, WaitSeconds, get_room_details
 from serving.api.schema import Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_room
 from serving.services import Services
 
 _MAX_MESSAGES = 50
-
-_Seen = Annotated[int | None, Field(ge=0, description="Your last `message_count`. A new message then ends the wait.")]
 
 
 class ReportedMessage(Public):
@@ -101,22 +99,18 @@ class RoomReport(Public):
     timeline: tuple[DatedTask, ...] = Field(default=(), description="A poll's tasks, if they have dates.")
 
     conversation: tuple[ReportedMessage, ...] = Field(default=(), description="The latest 50 messages, oldest first.")
-    message_count: int = 0
+    message_count: int = Field(default=0, description="Send it back as `seen`.")
     you: OwnReport | None = Field(default=None, description="Null unless you take part.")
 
 
 @route("GET /rooms/{id}", errors=[404], core=True)
 @operation(in_room("id"))
 async def get_room(
-    services: Services, access: Access, id: Uid, person: ReadAs = None, wait_s: WaitSeconds = 0, seen: _Seen = None
+    services: Services, access: Access, id: Uid, person: ReadAs = None, wait_s: WaitSeconds = 0, seen: Seen = None
 ) -> RoomReport:
     """Get a room's status, its conversation, its proposal or its poll's result, and your own part."""
-    if wait_s:
-        async with access.hold_stream():
-            await wait_for_room(services, access, id, wait_s, seen)
-
-    state = await get_room_details(services, access, id, person=person)
-    report = report_room(state)
+    state = await get_room_details(services, access, id, person=person, wait_s=wait_s, seen=seen)
+    report = _report_room(state)
     reader = person or access.caller.person
     if reader is None or reader not in state.people.participants:
         return report
@@ -127,7 +121,7 @@ async def get_room(
     return report.replace(you=own)
 
 
-def report_room(state: RoomState) -> RoomReport:
+def _report_room(state: RoomState) -> RoomReport:
     """Shorten a room to its report, without the reader's own part."""
     report = RoomReport(
         room_id=state.room_id,
@@ -165,17 +159,6 @@ def report_room(state: RoomState) -> RoomReport:
     return report
 
 
-def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
-    """Map the label of each ballot row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
-    rows = {}
-    for section in ballot.sections:
-        for row in section.rows:
-            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
-            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
-            rows[label] = (section.issue, row)
-    return rows
-
-
 def _report_message(message: PublicMessage) -> ReportedMessage:
     text = "(withdrawn)" if message.is_withdrawn else message.text
     return ReportedMessage(speaker=message.label, kind=message.kind, text=text)
@@ -205,7 +188,7 @@ def _report_ballot(ballot: OwnBallot) -> ReportedBallot:
     """Report a ballot's options with the person's answers and their twin's suggestions."""
     warning = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
     options = []
-    for label, (_, row) in name_rows(ballot).items():
+    for label, (_, row) in ballot.name_rows().items():
         caution = warning if row.in_doubt else ""
         options.append(ReportedOption(option=label, answer=row.answer, twin_suggests=row.suggested, caution=caution))
     return ReportedBallot(options=tuple(options), notice=ballot.notice, version=ballot.version)

@@ -64,6 +64,7 @@ from serving.services import Services
 GOAL_DESCRIPTION = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
 
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
+Seen = Annotated[int | None, Field(ge=0, description="How many messages you have seen. A new one then ends the wait.")]
 ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's ballot and note.")]
 _MAY_ASK = (
     in_project("body.project")
@@ -404,11 +405,12 @@ async def get_room_details(
     as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
     person: ReadAs = None,
     wait_s: WaitSeconds = 0,
+    seen: Seen = None,
 ) -> RoomState:
     """Get all of a room that you may see: its options, conversation, proposal, result and record."""
     if wait_s:
         async with access.hold_stream():
-            await wait_for_room(services, access, id, wait_s)
+            await wait_for_room(services, access, id, wait_s, seen)
     view = await load_room(id, services, access, person, with_past=as_of is not None)
     if as_of:
         version = view.find_version(as_of)
@@ -427,6 +429,8 @@ async def get_room_details(
         cost = await services.adapters.ledger.get_room_cost(id)
         state.you.cost = cost if access.caller.owner else cost.round_up()
     state.you.may_reopen = not as_of and view.own.may_reopen(role, services.adapters.clock.now())
+    if state.debate and not (access.caller.owner or _is_opener(view.config, access)):
+        state.debate = state.debate.replace(impossible=())  # Who knows the members could tell whose limit it is.
     if as_of:
         return state
 
@@ -564,9 +568,14 @@ async def identify_reader(config: RoomConfig, access: Access, person: str | None
         return Reader(person, insider=True)
     if person not in (None, caller.person):
         raise RequestError("You can read a room only as yourself.", 403, "Leave `person` out.")
-    is_opener = config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
-    is_insider = is_opener or caller.person in config.proposal.participants
+    is_insider = _is_opener(config, access) or caller.person in config.proposal.participants
     return Reader(caller.person, insider=is_insider, is_guest=await access.is_guest(config.proposal.project))
+
+
+def _is_opener(config: RoomConfig, access: Access) -> bool:
+    """Return whether the caller is the person or the program that opened a room."""
+    caller = access.caller
+    return config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
 
 
 async def identify_role(config: RoomConfig, access: Access) -> Role:

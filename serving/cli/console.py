@@ -9,7 +9,7 @@ from rich.console import Console
 from rich.status import Status
 from rich.table import Table
 from rich.text import Text
-from typer import Option
+from typer import Option, confirm
 
 if TYPE_CHECKING:
     from parley.client import Client
@@ -41,6 +41,18 @@ def report(as_json: bool, result: object, *lines: str | Table) -> None:
             print(_remove_control_characters(line), flush=True)
         else:
             Console().print(line)
+
+
+def show_aside(text: str) -> None:
+    """Print to stderr what is not the command's result."""
+    print(_remove_control_characters(text), file=sys.stderr, flush=True)
+
+
+def show_and_confirm(lines: Iterable[str], question: str) -> None:
+    """Print lines and a question to stderr, and end the command unless the answer is yes."""
+    for line in lines:
+        show_aside(line)
+    confirm(question, abort=True, err=True)
 
 
 def show_spinner(text: str) -> Status:

@@ -1,6 +1,5 @@
 """Commands for a room's comments, the sources that a twin may speak from there, and a person's inbox."""
 
-import shlex
 from functools import partial
 from textwrap import indent
 from typing import Annotated
@@ -9,7 +8,8 @@ from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report
 from serving.cli.names import find_person
-from serving.cli.twins import Person, RoomId
+from serving.cli.rooms import RoomId, describe_question
+from serving.cli.twins import Person
 
 app = Typer()
 command = partial(app.command, rich_help_panel="Twins and decisions")
@@ -70,7 +70,7 @@ def release(
     with open_client(url) as client:
         person = find_person(client, person)
         if take_back:
-            client.change_release(person, source, projects={client.get_room_details(room).project: False})
+            client.change_release(person, source, projects={client.get_room(room).project: False})
             notice = "Taken back."
         else:
             notice = client.release_in_room(room, person, source).notice or "Released."
@@ -85,8 +85,7 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
         person = find_person(client, person)
         questions = client.list_questions(person)
         for question in questions:
-            lines.append(f"{question.title}: {question.text}" if question.room else question.text)
-            lines += [f"  parley answer {shlex.join([person, question.id, offered])}" for offered in question.answers]
+            lines += describe_question(question)
 
         unread = [notice for notice in client.list_notifications(person).notifications if not notice.read]
         news = [notice for notice in unread if notice.kind not in ("question", "conflict", "seat")]
@@ -102,12 +101,13 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
 def answer(
     person: Person,
     question: Annotated[str, Argument(help="Its ID, as `parley inbox` shows it.")],
-    text: Annotated[str, Argument(help="One of the answers that it offers.")],
+    text: Annotated[str, Argument(help="One of the answers that it offers, or their own words to the mediator.")],
+    tell_group: Annotated[bool, Option("--tell-group", help="Post those words in the room.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Answer a question in a person's inbox, such as whether to reopen a decision."""
+    """Answer a question in a person's inbox, such as a private one of the mediator."""
     with open_client(url) as client:
         person = find_person(client, person)
-        receipt = client.answer_question(person, question=question, answer=text)
+        receipt = client.answer_question(person, question=question, answer=text, tell_group=tell_group)
     report(as_json, receipt, "Answered.")

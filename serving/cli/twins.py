@@ -3,7 +3,7 @@
 import hashlib
 import secrets
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import partial
 from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, Literal
@@ -18,22 +18,22 @@ from serving.cli.console import (
     describe_costs,
     open_client,
     report,
+    show_aside,
     show_spinner,
 )
 from serving.cli.names import choose_person, find_person, find_project, is_id, load_own_name, match_names, require_one
+from serving.cli.rooms import describe_room, show_link, wait_for_count
 
 if TYPE_CHECKING:
     from parley.client import Client, models
 
 PANEL = "Twins and decisions"
-_PROGRESS_INTERVAL_S = 5
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 people = Typer(help="Add and list people.", no_args_is_help=True)
 app.add_typer(people, name="people", rich_help_panel=PANEL)
 
 Person = Annotated[str, Argument(help="The person's name or ID.")]
-RoomId = Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")]
 
 
 @people.command("add")
@@ -140,8 +140,12 @@ def decide(
     option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
     title: Annotated[str | None, Option(help="For lists, mail and calendars. Default: from the question.")] = None,
     project: Annotated[str | None, Option(help="A project's title or ID. Default: one for these people.")] = None,
-    rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
-    wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody has answered.")] = False,
+    is_debate: Annotated[
+        bool | None, Option("--debate/--poll", help="Default: with an LLM a debate, unless only a time is chosen.")
+    ] = None,
+    rounds: Annotated[int, Option(min=1, max=5, help="The most proposals in one pass of a debate.")] = 2,
+    rule: Annotated[str | None, Option(help="A poll's voting rule, such as star, schulze, approval or borda.")] = None,
+    wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody agrees or has voted.")] = False,
     drop: Annotated[bool, Option("--drop", help="The question asks what to drop or cancel.")] = False,
     about: Annotated[
         list[str] | None, Option(help="food, place (or an activity) or neither. Repeatable. Default: what it names.")
@@ -150,7 +154,7 @@ def decide(
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Let several people's twins decide a question. Votes, comments and reasons are on the room's page."""
+    """Let several people's twins decide a question. Their debate is shown as it goes."""
     from parley.client import Problem, models
 
     if not (participants or project):
@@ -159,6 +163,9 @@ def decide(
     candidates = [models.OptionRequest(label=label) for label in option or ()]
     issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
     topics = _parse_topics(about) if about else None
+    mode = None
+    if is_debate is not None:
+        mode = "debate" if is_debate else "poll"
 
     with open_client(url) as client:
         project_id, people = _find_group(client, project, participants or ())
@@ -172,7 +179,9 @@ def decide(
             goal="give_up" if drop else None,
             topics=topics,
             rule=rule,
-            expected=len(people) if wait else None,
+            mode=mode,
+            rounds=rounds,
+            wait_for_people=wait,
             secret=secret,
         )
 
@@ -185,9 +194,10 @@ def decide(
                 client.put_project(project_id, title=", ".join(participants or ())[:100], members=people)
                 room = open_room()
 
-        page = client.get_me().page
-        print(f"Room: {page.url}#/rooms/{room.room_id}\n{page.notice}".strip(), file=sys.stderr)
-        room = wait_for_count(client, room.room_id)
+        show_link(client, room.room_id)
+        if is_debate and room.mode == "poll":
+            show_aside("This is a poll: a debate needs an LLM, and cannot be secret.")
+        room = wait_for_count(client, room.room_id, heard=set())
     report(as_json, room, *describe_room(room), *describe_costs(room.you.cost))
 
 
@@ -217,27 +227,3 @@ def _find_group(client: "Client", project: str | None, names: Sequence[str]) -> 
 def _derive_project_id(participants: Sequence[str]) -> str:
     """Derive a project ID from the participants in any order, so that the same people's decisions share one history."""
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
-
-
-def wait_for_count(client: "Client", room_id: str, person: str | None = None) -> "models.RoomState":
-    """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr."""
-    shown = ""
-    try:
-        while (room := client.get_room_details(room_id, person=person, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
-            if room.progress.text != shown:
-                print(room.progress.text, file=sys.stderr)
-                shown = room.progress.text
-    except KeyboardInterrupt:
-        print("\nThe room goes on counting. Open its link to see the result.", file=sys.stderr)
-        raise
-    return room
-
-
-def describe_room(room: "models.RoomState") -> Iterator[str]:
-    """Yield the lines to print of a room: its record and any deadline."""
-    yield from filter(None, (room.record.headline, room.record.count))
-    for section in room.record.sections:
-        yield f"\n{section.title}"
-        yield from (f"- {line}" for line in section.lines)
-    if room.progress.closes_at:
-        yield f"The room is open until {room.progress.closes_at.astimezone():%Y-%m-%d %H:%M %Z}."

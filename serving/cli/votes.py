@@ -1,15 +1,15 @@
-"""Commands by which a person answers a room, or reopens it."""
+"""Commands by which a person answers a poll, leaves a room to their twin, or reopens it."""
 
-import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
-from typer import Option, Typer, confirm
+from typer import Option, Typer
 
-from serving.cli.console import Json, Url, build_text, open_client, report
+from serving.cli.console import Json, Url, open_client, report, show_and_confirm
 from serving.cli.names import find_person
-from serving.cli.twins import PANEL, Person, RoomId, describe_room, wait_for_count
+from serving.cli.rooms import RoomId, describe_room, wait_for_count
+from serving.cli.twins import PANEL, Person
 
 if TYPE_CHECKING:
     from negotiation.people.ballot_form import BallotAnswer
@@ -19,35 +19,6 @@ app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 
 Labels = Annotated[list[str] | None, Option(metavar="OPTION", help="An option on the ballot. Repeatable.")]
-
-
-@command()
-def agree(
-    person: Person,
-    room_id: RoomId,
-    option: Annotated[str | None, Option(help="The `result.id` that they saw. Default: show it, and ask.")] = None,
-    url: Url = None,
-    as_json: Json = False,
-) -> None:
-    """Give a person's own yes to the proposal of an open debate."""
-    with open_client(url) as client:
-        person = find_person(client, person)
-        option = option or _confirm_leader(wait_for_count(client, room_id, person))
-        client.agree(room_id, person, proposal=option)
-        room = wait_for_count(client, room_id)
-    report(as_json, room, f"You have agreed. {room.record.headline}")
-
-
-def _confirm_leader(room: "models.RoomState") -> str:
-    """Show what leads, and return its ID if the person agrees. Raises ValueError if there is nothing to agree to."""
-    result = room.result
-    if room.config.mode == "poll":
-        raise ValueError("A poll has no proposal to agree to. Use `parley vote`, `parley accept` or `parley delegate`.")
-    if room.status != "open" or result is None or result.id is None or result.outcome == "tied":
-        raise ValueError(f"There is nothing to agree to. {room.record.headline}")
-
-    _show_and_confirm([*describe_room(room), *room.you.for_you], "Do you agree?")
-    return result.id
 
 
 @command("ballot")
@@ -78,7 +49,7 @@ def vote(
         person = find_person(client, person)
         ballot = _load_ballot(client, room_id, person)
         answers = _match_answers(ballot, {"yes": yes, "if_need_be": if_need_be, "no": no})
-        _show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot), ballot.notice], "Send your new vote?")
+        show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot), ballot.notice], "Send your new vote?")
         client.cast_vote(
             room_id,
             person,
@@ -99,7 +70,7 @@ def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = Fal
         person = find_person(client, person)
         _require_open(wait_for_count(client, room_id))
         ballot = client.get_ballot(room_id, person)
-        _show_and_confirm(_describe_ballot(ballot), "Does this look right?")
+        show_and_confirm(_describe_ballot(ballot), "Does this look right?")
 
         client.accept_ballot(room_id, person, version=ballot.version)
         room = wait_for_count(client, room_id)
@@ -108,7 +79,7 @@ def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = Fal
 
 @command()
 def delegate(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
-    """Say "Leave it to my twin": its ballot stands as the person's answer, whatever leads."""
+    """Say "Leave it to my twin": its judgement stands for the person's, whatever leads."""
     with open_client(url) as client:
         person = find_person(client, person)
         _require_open(client.get_room_details(room_id))
@@ -130,13 +101,6 @@ def _require_open(room: "models.RoomState") -> None:
     """Raise ValueError unless a room takes answers."""
     if room.status != "open":
         raise ValueError(f"The room is not open, so it needs no answer. {room.record.headline}")
-
-
-def _show_and_confirm(lines: Iterable[str], question: str) -> None:
-    """Print lines and a question to stderr, and end the command unless the answer is yes."""
-    for line in lines:
-        print(build_text(line), file=sys.stderr)
-    confirm(question, abort=True, err=True)
 
 
 def _load_ballot(client: "Client", room_id: str, person: str) -> "models.OwnBallot":

@@ -10,12 +10,10 @@ from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
 from a2a.utils.task import validate_page_size
 
 from memory.journal.receipts import RoomTask
-from negotiation.records import format_markdown
-from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from serving.api.reports import report_room
-from serving.api.rooms import find_room_task, get_room_details, list_room_tasks
+from serving.api.reports import RoomReport, get_room
+from serving.api.rooms import find_room_task, get_record_markdown, get_room_details, list_room_tasks
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.reports import shorten_room
 
@@ -37,7 +35,7 @@ async def load_task(room: str, call: ToolCall) -> Task:
         raise TaskNotFoundError
     try:
         listed = await find_room_task(call.services, call.access, room)
-        state = await get_room_details(call.services, call.access, room)
+        report = await get_room(call.services, call.access, room)
     except RequestError as error:
         if error.status in (403, 404):
             raise TaskNotFoundError from error
@@ -46,11 +44,12 @@ async def load_task(room: str, call: ToolCall) -> Task:
         raise TaskNotFoundError
 
     task = _build_task(listed)
-    if task.status.state in OPEN_STATES:
-        _explain_wait(task, state)
-    elif state.result:
-        parts = [new_data_part(shorten_room(report_room(state))), new_text_part(format_markdown(state.record))]
-        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.result.round}", name="result", parts=parts))
+    if task.status.state not in OPEN_STATES:
+        record = await get_record_markdown(call.services, call.access, room)
+        parts = [new_data_part(shorten_room(report)), new_text_part(record)]
+        task.artifacts.append(Artifact(artifact_id=derive_id("result", room, record).hex, name="result", parts=parts))
+    elif report.status != "counting":
+        task.status.message.CopyFrom(await _explain_wait(task, report, call))
     return task
 
 
@@ -93,20 +92,17 @@ def _build_task(room: RoomTask) -> Task:
     return Task(id=room.id, context_id=room.context, status=TaskStatus(state=_STATES[room.stage], timestamp=room.since))
 
 
-def _explain_wait(task: Task, state: RoomState) -> None:
-    """Set an open task's status message to what its room waits for, if anything."""
-    text = ""
-    if state.status == "draft":
-        text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
-    elif state.progress.waiting_for:
-        text = f"{state.record.headline} {state.record.count}".strip()
+async def _explain_wait(task: Task, report: RoomReport, call: ToolCall) -> Message:
+    """Build the status message of an open task whose twins are at rest: how its room stands, and the report."""
+    text = report.result
+    if report.status == "draft":
+        draft = await get_room_details(call.services, call.access, task.id)
+        text = f"{draft.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
 
-    if text:
-        message = Message(
-            message_id=derive_id("message", task.id, text).hex,
-            task_id=task.id,
-            context_id=task.context_id,
-            role=Role.ROLE_AGENT,
-            parts=[new_text_part(text)],
-        )
-        task.status.message.CopyFrom(message)
+    return Message(
+        message_id=derive_id("message", task.id, report.model_dump_json()).hex,
+        task_id=task.id,
+        context_id=task.context_id,
+        role=Role.ROLE_AGENT,
+        parts=[new_text_part(text), new_data_part(shorten_room(report))],
+    )

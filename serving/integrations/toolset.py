@@ -21,7 +21,7 @@ from serving.api import (
     rooms,
 )
 from serving.api.chat import ChatIn, ChatOut
-from serving.api.reports import get_room, name_rows
+from serving.api.reports import get_room
 from serving.api.rooms import SubmissionOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
 from serving.api.submissions import changes, votes
@@ -104,7 +104,7 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
     Raises RequestError (422) for a label that is not on the ballot.
     """
     ballot = await participants.get_ballot(services, access, id, uid)
-    rows = name_rows(ballot)
+    rows = ballot.name_rows()
     labels = {label.casefold(): label for label in rows}
 
     answers: dict[str, dict[str, BallotAnswer]] = {}
@@ -139,7 +139,7 @@ async def _release_source(
 ) -> Json:
     """Release a source in a room, or take it back from the room's project."""
     if take_back:
-        room = await rooms.get_room_details(services, access, id, person=uid)
+        room = await get_room(services, access, id, person=uid)
         await releases.change_release(services, access, uid, source, releases.ReleaseIn(projects={room.project: False}))
         return {"done": True}
 

@@ -22,6 +22,19 @@ def test_the_reference_teaches_exactly_the_core(operations: dict[str, Any]) -> N
     assert set(re.findall(r"^\| `([A-Z]+ /\S+)`", REFERENCE, re.MULTILINE)) == core
 
 
+def test_a_room_is_read_with_at_most_25_schemas() -> None:
+    document = create_app(Settings()).openapi()
+    schemas = document["components"]["schemas"]
+    reached: set[str] = set()
+    unread = [document["paths"]["/rooms/{id}"]["get"]["responses"]]
+    while unread:
+        names = set(re.findall(r"#/components/schemas/([\w-]+)", str(unread.pop())))
+        unread += [schemas[name] for name in names - reached]
+        reached |= names
+    assert "ShownProposal" in reached
+    assert len(reached) <= 25, sorted(reached)
+
+
 def test_lists_are_paged_by_limit_and_offset(operations: dict[str, Any]) -> None:
     for address, operation in operations.items():
         names = {parameter["name"] for parameter in operation.get("parameters", ())}

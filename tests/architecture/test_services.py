@@ -51,8 +51,8 @@ def find_bypasses(source: str) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("source", "bypass"),
     [
-        ("from serving.api.rooms import get_room, load_own_room", "load_own_room"),
-        ("from serving.api import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
+        ("from serving.api.rooms import open_room, load_own_room", "load_own_room"),
+        ("from serving.api import rooms; rooms.open_room(); rooms.create_room()", "create_room"),
         ("call.services.twin('ana')", "twin"),
     ],
 )

@@ -36,7 +36,7 @@ async def take_seat(
     A guest needs approval if the link requires it, or if the room has its expected size.
 
     Args:
-        agree: Instead of a vote, the ID of the result to which they agree. It is not kept for an approval.
+        agree: Instead of a vote, the ID of the proposal to which they agree. It is not kept for an approval.
 
     Raises:
         RequestError: The answer does not fit the room (409, 422), or that takes nobody (409). Nothing is stored.

@@ -48,7 +48,7 @@ def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
         ("open_room", ROOM | {"confirm": True}, "no argument 'confirm'"),
         ("tell_twin", {"message": "Hello", "asker": "ben"}, "no argument 'asker'"),
         ("cast_vote", {"room_id": "r"}, "Give `answers`"),
-        ("cast_vote", {"room_id": "r", "proposal": "yes"}, "Give `proposal_id`"),
+        ("object", {"room_id": "r", "veto": True}, "text"),
     ],
 )
 def test_bad_arguments_are_named(tool: str, arguments: dict[str, Any], problem: str) -> None:

@@ -1,0 +1,169 @@
+"""Commands by which people answer a debate, an organiser steers it, and a planner submits a plan."""
+
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Literal
+
+from typer import Argument, Option, Typer
+
+from serving.cli.console import Json, Url, open_client, report, show_and_confirm
+from serving.cli.names import find_person, find_project
+from serving.cli.rooms import RoomId, describe_room, list_heard, show_link, wait_for_count
+from serving.cli.twins import PANEL, Person
+
+if TYPE_CHECKING:
+    from parley.client import Client
+
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+plans = Typer(help="Have the twins check a plan, and put it to the people.", no_args_is_help=True)
+app.add_typer(plans, name="plan", rich_help_panel=PANEL)
+
+ProposalId = Annotated[str | None, Option(help="The ID of the proposal that they read. Default: show it, and ask.")]
+PlanTitle = Annotated[str, Argument(help="The plan in one sentence.")]
+
+
+@command()
+def show(
+    room_id: RoomId,
+    person: Annotated[str | None, Option("--as", metavar="PERSON", help="Add this person's own part.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Show a room's conversation, and its proposal or result."""
+    with open_client(url) as client:
+        room = wait_for_count(client, room_id, person and find_person(client, person), heard=set())
+    report(as_json, room, *describe_room(room))
+
+
+@command()
+def agree(person: Person, room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json: Json = False) -> None:
+    """Give a person's own yes to the proposal of an open debate."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        client.agree(room_id, person, proposal=proposal or _confirm(client, room_id, person, "Do you agree?"))
+        room = wait_for_count(client, room_id)
+    report(as_json, room, f"You have agreed. {room.record.count}")
+
+
+@command("object")
+def object_to_proposal(
+    person: Person,
+    room_id: RoomId,
+    text: Annotated[str, Argument(help="What is wrong, or what would do.")],
+    private: Annotated[bool, Option("--private", help="Only the mediator reads it.")] = False,
+    veto: Annotated[bool, Option("--veto", help="The proposal is not possible for them.")] = False,
+    proposal: ProposalId = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Object to the proposal of an open debate. The twins take it up after a short pause."""
+    readers = "the mediator alone" if private else "everybody in the room"
+    with open_client(url) as client:
+        person = find_person(client, person)
+        proposal = proposal or _confirm(client, room_id, person, f"Send your objection to {readers}?")
+        receipt = client.object_to_proposal(room_id, person, text=text, proposal=proposal, private=private, veto=veto)
+    report(as_json, receipt, f"You have objected. See what follows with `parley show {room_id}`.")
+
+
+def _confirm(client: "Client", room_id: str, person: str, question: str) -> str:
+    """Show a person the proposal, and return its ID if they answer yes. Raises ValueError if there is none."""
+    room = wait_for_count(client, room_id, person)
+    if room.debate is None:
+        raise ValueError("A poll has no proposal. Use `parley vote`, `parley accept` or `parley delegate`.")
+    if room.status != "open" or room.debate.proposal is None:
+        raise ValueError(f"There is no open proposal to answer. {room.record.headline}")
+
+    show_and_confirm(describe_room(room), question)
+    return room.debate.proposal.id
+
+
+@command()
+def propose(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Have the mediator propose now, without waiting for answers, or try again after a failure."""
+    with open_client(url) as client:
+        heard = list_heard(client, room_id)
+        client.request_pass(room_id)
+        room = wait_for_count(client, room_id, heard=heard)
+    report(as_json, room, *describe_room(room))
+
+
+@command()
+def close(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Decide now, with twins standing in for those who have not answered. This also adopts a plan."""
+    with open_client(url) as client:
+        client.close_room(room_id)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, *describe_room(room))
+
+
+@command()
+def switch(
+    room_id: RoomId,
+    mode: Annotated[Literal["debate", "poll"], Argument(help="What it is to be.")],
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Turn a debate into a poll or back, before anybody has answered."""
+    with open_client(url) as client:
+        heard = list_heard(client, room_id)
+        client.switch_mode(room_id, mode=mode)
+        room = wait_for_count(client, room_id, heard=heard)
+    report(as_json, room, *describe_room(room))
+
+
+@command()
+def poll(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Follow a debate with a poll on its options and its proposal, in a new room."""
+    with open_client(url) as client:
+        opened = client.follow_with_poll(room_id)
+        show_link(client, opened.room_id)
+        room = wait_for_count(client, opened.room_id)
+    report(as_json, room, *describe_room(room))
+
+
+@plans.command()
+def submit(
+    project: Annotated[str, Argument(help="A project's title or ID.")],
+    title: PlanTitle,
+    file: Annotated[Path | None, Argument(help="The plan's text. It needs an LLM.")] = None,
+    item: Annotated[list[str] | None, Option(help="A line of the plan. Repeatable.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Have the twins check a plan. Nobody is told or bound yet. Without an LLM, it is a poll on each item."""
+    from parley.client import models
+
+    text = file.read_text(encoding="utf-8") if file else ""
+    items = [models.PlanItem(label=label) for label in item or ()]
+    with open_client(url) as client:
+        opened = client.submit_plan(project=find_project(client, project), title=title, text=text, items=items)
+        show_link(client, opened.room_id)
+        room = wait_for_count(client, opened.room_id, heard=set())
+    report(as_json, room, *describe_room(room))
+
+
+@plans.command()
+def revise(
+    room_id: RoomId,
+    title: PlanTitle,
+    file: Annotated[Path, Argument(help="The whole new text.")],
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Replace a plan by its next version, which the twins check again."""
+    text = file.read_text(encoding="utf-8")
+    with open_client(url) as client:
+        heard = list_heard(client, room_id)
+        client.revise_plan(room_id, title=title, text=text)
+        room = wait_for_count(client, room_id, heard=heard)
+    report(as_json, room, *describe_room(room))
+
+
+@plans.command()
+def put(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Put a plan to the people, who have three days to agree or object."""
+    with open_client(url) as client:
+        client.put_plan_to_people(room_id)
+        room = wait_for_count(client, room_id)
+    report(as_json, room, *describe_room(room))

@@ -1,0 +1,127 @@
+"""Follow a room while its twins work, and put it into lines for a terminal."""
+
+import shlex
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from textwrap import indent
+from typing import TYPE_CHECKING, Annotated
+
+from typer import Argument
+
+from serving.cli.console import show_aside
+
+if TYPE_CHECKING:
+    from parley.client import Client, models
+    from parley.rooms.outcomes import Question
+
+RoomId = Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")]
+
+_PROGRESS_INTERVAL_S = 5
+
+
+def show_link(client: "Client", room_id: str) -> None:
+    """Print the address of a room's page to stderr."""
+    page = client.get_me().page
+    show_aside(f"Room: {page.url}#/rooms/{room_id}\n{page.notice}".strip())
+
+
+def list_heard(client: "Client", room_id: str) -> set[str]:
+    """Return the IDs of a room's messages so far."""
+    return {message.id for message in client.get_room_details(room_id).conversation}
+
+
+def wait_for_count(
+    client: "Client", room_id: str, person: str | None = None, *, heard: set[str] | None = None
+) -> "models.RoomState":
+    """Wait until a room has counted everything, and return its state. Meanwhile, its progress goes to stderr.
+
+    Args:
+        heard: If given, so does each message as it is posted, unless its ID is in this set.
+    """
+    progress = ""
+    seen = None if heard is None else len(heard)
+    try:
+        while True:
+            room = client.get_room_details(room_id, person=person, wait_s=_PROGRESS_INTERVAL_S, seen=seen)
+            if heard is not None:
+                _show_new_messages(room, heard)
+                seen = len(room.conversation)
+            if not room.progress.text:
+                return room
+            if room.progress.text != progress:
+                progress = room.progress.text
+                show_aside(progress)
+    except KeyboardInterrupt:
+        show_aside("\nThe room goes on counting. Open its link to see the result.")
+        raise
+
+
+def _show_new_messages(room: "models.RoomState", heard: set[str]) -> None:
+    """Print the messages that are not in `heard`, and add them. The indent keeps words from posing as a speaker."""
+    for message in room.conversation:
+        if message.text and message.id not in heard:
+            show_aside(f"{message.label}:\n{indent(message.text, '  ')}")
+            heard.add(message.id)
+
+
+def describe_room(room: "models.RoomState") -> Iterator[str]:
+    """Yield the lines to print of a room: its record, the reader's own part, and any deadline."""
+    yield from filter(None, (room.record.headline, room.record.count))
+    if room.record.text:
+        yield f"\n{room.record.text}"
+    for section in room.record.sections:
+        yield from _write_section(section.title, section.lines)
+    yield from _describe_debate(room)
+
+    if room.progress.next_pass_at:
+        yield f"The twins go on by {_format_time(room.progress.next_pass_at)}."
+    if room.progress.closes_at:
+        yield f"The room is open until {_format_time(room.progress.closes_at)}."
+
+
+def describe_question(question: "Question") -> Iterator[str]:
+    """Yield a question, and the command for each of its answers."""
+    yield f"{question.title}: {question.text}" if question.room else question.text
+    if question.sentence:
+        yield f"  The others would be told: “{question.sentence}”"
+
+    command = f"  parley answer {shlex.join([question.person, question.id])}"
+    for offered in question.answers:
+        yield f"{command} {shlex.quote(offered)}"
+    if question.kind == "private":
+        yield f"{command} 'YOUR OWN WORDS' [--tell-group]"
+
+
+def _describe_debate(room: "models.RoomState") -> Iterator[str]:
+    """Yield what stands beside a debate's record: facts, changes, a plan's review, and the reader's own part."""
+    debate = room.debate
+    if debate is None:
+        return
+
+    if proposal := debate.proposal:
+        yield from _write_section("Facts", proposal.fact_lines)
+        changes = [*(f"Gone: {line}" for line in proposal.removed), *(f"New: {line}" for line in proposal.added)]
+        yield from _write_section("Changes", changes if room.status == "open" else ())
+    for title, is_certain in ("Not possible for somebody", True), ("Perhaps not possible", False):
+        lines = [f"{line.text} (limit: {line.kind})" for line in debate.impossible if line.is_certain == is_certain]
+        yield from _write_section(title, lines)
+    if debate.is_under_review and room.status == "open":
+        yield "\nNobody has been told yet. Next: `parley plan revise`, `parley plan put` or `parley close`."
+
+    if debate.you:
+        yield from _write_section("For you", room.you.for_you)
+        yield from _write_section("Your twin is against it (only you see this)", debate.you.reasons)
+        for question in debate.you.questions:
+            yield ""
+            yield from describe_question(question)
+
+
+def _write_section(title: str, lines: Sequence[str]) -> Iterator[str]:
+    """Yield a heading and a list, unless that is empty."""
+    if lines:
+        yield f"\n{title}"
+        yield from (f"- {line}" for line in lines)
+
+
+def _format_time(time: datetime) -> str:
+    return f"{time.astimezone():%Y-%m-%d %H:%M %Z}"
