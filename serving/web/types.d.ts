@@ -23,7 +23,7 @@ declare global {
   }
 
   /** A room's state, with its groups of fields also at the top, and what its views need to know about the reader. */
-  interface Room extends Api.RoomState, Api.RoomPeople, Api.RoomProgress, Api.FollowUp, Api.YourPart {
+  interface Room extends Api.RoomState, Api.RoomPeople, Api.RoomProgress, Api.FollowUp, Omit<Api.YourPart, "debate"> {
     me: Session;
     isParticipant: boolean;
     fingerprint: string;

@@ -2,7 +2,6 @@
 
 import { h, redraw } from "../lib/dom.js";
 import { formatTime } from "../lib/format.js";
-import { renderMarkdown } from "../lib/markdown.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, field, form, hue, openFormDialog, quietButton } from "../lib/widgets.js";
 
@@ -36,7 +35,7 @@ export function createConversation(channel) {
       row.remove();
       rows.delete(id);
     }
-    for (const [place, message] of messages.entries()) {
+    for (const [place, message] of groupAnswers(messages).entries()) {
       if (!rows.has(message.id)) rows.set(message.id, h("div"));
       const row = rows.get(message.id);
       const colour = people.indexOf(message.author);
@@ -53,19 +52,35 @@ export function createConversation(channel) {
   return { log, composer: composer.element, show };
 }
 
+/** Whether answers stand beneath it, as twins answer several questions at once. @param {Message} [message] */
+const leadsThread = (message) => message?.kind === "question" || message?.kind === "proposal";
+
+/** Order messages so that each question or proposal is followed by the answers to it. @param {Message[]} messages */
+function groupAnswers(messages) {
+  /** @type {Set<Message>} */
+  const ordered = new Set();
+  for (const message of messages) {
+    ordered.add(message);
+    if (!leadsThread(message)) continue;
+    for (const answer of messages.filter(({ replies_to }) => replies_to === message.id)) ordered.add(answer);
+  }
+  return [...ordered];
+}
+
 /** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
 function renderMessage(message, colour, answered, controls) {
   const { id, label, voice, kind, text, at, replies_to, is_withdrawn } = message;
   const origin = at ? formatTime(at) : kind;
+  const isBeneath = leadsThread(answered);
   return h(
     "article.said",
     {
       id: `message-${id}`,
-      class: `${is_withdrawn ? "withdrawn" : `by-${voice}`} ${hue(colour)}`,
+      class: `${is_withdrawn ? "withdrawn" : `by-${voice}`} ${hue(colour)} is-${kind} ${isBeneath ? "beneath" : ""}`,
       tabindex: -1,
       "aria-label": label,
     },
-    avatar(label, colour),
+    avatar(message.author ? label : voice, colour),
     h(
       ".speech",
       h(
@@ -74,8 +89,8 @@ function renderMessage(message, colour, answered, controls) {
         h("small", is_withdrawn ? describeRemoval(message) : origin),
         !is_withdrawn && controls,
       ),
-      replies_to && renderReference(answered),
-      text && (voice === "twin" ? renderMarkdown(text) : renderTypedText(text)),
+      replies_to && !isBeneath && renderReference(answered),
+      text && renderTypedText(text),
     ),
   );
 }

@@ -4,16 +4,16 @@ import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
+import { remember } from "../lib/markdown-tokens.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { findFirstStep } from "../privacy/choice.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
-import { createObjection, postObjection } from "../room/own-ballot.js";
-import { AGREEMENT_IS_PUBLIC, renderCaution } from "../room/response.js";
+import { renderProposal } from "../room/proposal.js";
+import { AGREEMENT_IS_PUBLIC, renderObjectionFields, sendObjection } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
 import { renderTitle } from "../room/title.js";
 import { renderWaiting } from "./waiting.js";
 
-const DEBATING = "The group’s twins, their AI assistants, are debating this now.";
 const PROGRESS = {
   invited: "Not answered yet",
   joined: "Not answered yet",
@@ -63,7 +63,7 @@ function renderRooms(token, { invited_by, rooms }) {
 
 /** @param {ViewContext} context @param {Api.InvitationOut} invitation */
 function renderInvitation({ me, id: token, signal }, invitation) {
-  const { title, invited_by, room, question, turnout, status, leading } = invitation;
+  const { title, invited_by, room, question, turnout, status, proposal } = invitation;
   if (invitation.has_joined) {
     enter(invitation);
     return h("h1", title);
@@ -73,9 +73,8 @@ function renderInvitation({ me, id: token, signal }, invitation) {
   return h(
     ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
-    room ? renderTitle({ title, question }, !leading) : h("h1", title),
-    !leading && invitation.is_debate_pending && h("p.lead", DEBATING),
-    status === "open" && !leading && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
+    room ? renderTitle({ title, question }, !proposal) : h("h1", title),
+    status === "open" && !proposal && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
     h(".card.stack", needsProvider ? renderSignInOptions(me) : renderJoinForm(me, token, invitation)),
@@ -88,39 +87,32 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 /** @param {Session} me @param {string} token @param {Api.InvitationOut} invitation */
 function renderJoinForm(me, token, invitation) {
   const send = h("button.primary", "Join");
-  const proposed = h(".stack", { role: "region", "aria-label": "The twins propose", hidden: true });
-  const terms = h("small", { hidden: true }, AGREEMENT_IS_PUBLIC);
-  const { objection, reason } = createObjection();
+  const proposed = h(".stack", { role: "region", "aria-label": "Proposal" });
+  const terms = h("small", AGREEMENT_IS_PUBLIC);
+  const objection = h(".stack");
   const startObjection = () => {
-    objection.hidden = false;
-    setAgreeing(false);
-    reason.focus();
+    fill(objection, renderObjectionFields(invitation.room)).querySelector("textarea").focus();
+    labelButtons();
   };
-  const object = button("Object", startObjection, { hidden: true });
-  const ballot = createBallot(() => labelSend());
-  let { leading } = invitation;
-  let isAgreeing = false;
+  const object = button("Object", startObjection);
+  const ballot = createBallot(() => labelButtons());
+  /** @type {Api.ShownProposal} */
+  let proposal;
 
-  const labelSend = () => {
-    if (isAgreeing) fill(send, "Agree");
-    else if (!objection.hidden) fill(send, "Send my objection");
+  const isAgreeing = () => Boolean(proposal) && !objection.hasChildNodes();
+  const labelButtons = () => {
+    object.hidden = !isAgreeing();
+    terms.hidden = !isAgreeing();
+    if (proposal) fill(send, isAgreeing() ? "Agree" : "Send my objection");
     else fill(send, ballot.isEmpty() ? "Join" : describeSending(ballot));
   };
-  /** Offer to agree, or else the ballot. @param {boolean} agreeing */
-  const setAgreeing = (agreeing) => {
-    isAgreeing = agreeing;
-    ballot.element.hidden = agreeing;
-    object.hidden = !agreeing;
-    terms.hidden = !agreeing;
-    labelSend();
-  };
-  /** @param {Api.InvitationOut} current @param {boolean} mayAgree */
-  const show = (current, mayAgree) => {
-    const { ballot: sections, proposal, version, notice, secret, timezone } = current;
-    leading = current.leading;
-    fill(proposed, leading && renderLeading(current)).hidden = !leading;
-    ballot.show({ sections, proposal, version, notice, secret }, timezone);
-    setAgreeing(mayAgree && Boolean(leading));
+  /** @param {Api.InvitationOut} current */
+  const show = (current) => {
+    const { ballot: sections, version, notice, secret, timezone } = current;
+    proposal = current.proposal;
+    if (proposal) remember({ text: proposal.decision, is_inline: false }, current.decision_tokens);
+    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
+    ballot.show({ sections, version, notice, secret }, timezone);
   };
   /** @param {string} name */
   const register = async (name) =>
@@ -132,30 +124,28 @@ function renderJoinForm(me, token, invitation) {
   );
   const showMore = () => navigate(path`#/join/${token}`);
   let { uid } = me;
-  /** @returns {{ agree?: string, vote?: Api.VoteIn, comment?: string, accepts?: boolean }} */
+  /** @returns {{ agree?: string, objects?: boolean, vote?: Api.VoteIn, accepts?: boolean }} */
   const readAnswer = () => {
-    const why = reason.value.trim();
-    if (isAgreeing) return { agree: leading.id };
-    if (why) return ballot.isMarked() ? { vote: { ...ballot.read(), why, post_why: true } } : { comment: why };
-    if (objection.hidden && ballot.isLeftToTwin()) return { accepts: true };
+    if (proposal) return isAgreeing() ? { agree: proposal.id } : { objects: true };
+    if (ballot.isLeftToTwin()) return { accepts: true };
     return ballot.isEmpty() ? {} : { vote: ballot.read() };
   };
   /** @param {Fields} data */
   const join = async (data) => {
-    const { agree, vote, comment, accepts } = readAnswer();
+    const { agree, objects, vote, accepts } = readAnswer();
     uid ??= await register(data.get("name"));
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
       body: { token, room: invitation.room, vote, agree },
     }).catch(async (error) => {
-      // The options may have been edited, or something else may lead.
-      if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room), isAgreeing);
+      // The options may have been edited, or the proposal revised.
+      if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room));
       throw error;
     });
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
     if (accepts) await acceptBallot(invitation.room, uid, ballot);
-    else if (comment) await postObjection(invitation.room, uid, comment);
+    else if (objects) await sendObjection(invitation.room, uid, proposal.id, data);
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
@@ -164,7 +154,8 @@ function renderJoinForm(me, token, invitation) {
     else if (invitation.room) enter(invitation);
     else location.replace(await findFirstStep({ uid }, invitation.project));
   };
-  if (invitation.status === "open") show(invitation, true);
+  if (invitation.status === "open") show(invitation);
+  labelButtons();
   return form(
     join,
     proposed,
@@ -183,14 +174,6 @@ function renderJoinForm(me, token, invitation) {
     !me.projects?.includes(invitation.project) && h("small", describeRole(invitation)),
   );
 }
-
-/** @param {Api.InvitationOut} invitation */
-const renderLeading = ({ leading, is_debate_pending }) => [
-  h("p.kicker", "The twins propose"),
-  h("h2.headline", { dir: "auto" }, leading.headline),
-  is_debate_pending && renderCaution(),
-  leading.details.map((line) => h("p", { dir: "auto" }, line)),
-];
 
 /** @param {Api.InvitationOut} invitation */
 const describeRole = ({ room, title }) =>

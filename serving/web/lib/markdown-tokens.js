@@ -22,7 +22,7 @@ export function getCachedTokens(source) {
 }
 
 /** @param {Api.MarkdownText} source @param {Api.MarkdownToken[]} tokens */
-function remember(source, tokens) {
+export function remember(source, tokens) {
   const key = JSON.stringify(source);
   cache.delete(key);
   cache.set(key, tokens);

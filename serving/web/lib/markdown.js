@@ -13,10 +13,20 @@ const whenVisible = new WeakMap();
 export const renderMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text, is_inline: false });
 
 /**
- * Render only emphasis, code and links, for a text that is a heading or a list item already.
+ * Render a text that people are asked to agree to. If a link, a picture or a table would hide a word, it stays as typed.
  * @param {string} text
  */
-export const renderInlineMarkdown = (text) => format(h("span.markdown"), { text, is_inline: true });
+export const renderUnabridgedMarkdown = (text) =>
+  format(h(".markdown", { dir: "auto" }), { text, is_inline: false }, appendUnabridged);
+
+/** @param {HTMLElement} root @param {Api.MarkdownToken[]} tokens @param {string} text */
+function appendUnabridged(root, tokens, text) {
+  /** @param {string} words */
+  const spell = (words) => words.replace(/[^\p{L}\p{N}]/gu, "");
+  const unnumbered = text.replace(/^\s*\d+[.)] /gm, ""); // The browser writes the numbers of a list.
+  const shown = appendTokens(root, tokens).textContent;
+  return spell(shown) === spell(unnumbered) ? root : fill(root, text);
+}
 
 /**
  * Wait until the Markdown within an element can be read, for a caller that swaps it in or scrolls by its height.
@@ -28,13 +38,13 @@ export const waitForMarkdown = (parent) =>
 /**
  * Fill `root` at once if the tokens are cached, or else when they arrive.
  * Until then the plain text holds their place. It becomes visible only if they fail or are late.
- * @param {HTMLElement} root @param {Api.MarkdownText} source
+ * @param {HTMLElement} root @param {Api.MarkdownText} source @param {typeof appendUnabridged} append
  */
-function format(root, source) {
+function format(root, source, append = appendTokens) {
   const cached = getCachedTokens(source);
-  if (cached) return appendTokens(root, cached);
+  if (cached) return append(root, cached, source.text);
 
-  const formatted = loadTokens(source).then((tokens) => tokens && appendTokens(fill(root), tokens));
+  const formatted = loadTokens(source).then((tokens) => tokens && append(fill(root), tokens, source.text));
   const late = new Promise((resolve) => setTimeout(resolve, MAX_HIDDEN_MS));
   const reveal = () => root.classList.remove("pending");
   root.classList.add("pending");

@@ -1,11 +1,12 @@
 // The inbox, and its badge in the masthead.
 
-import { get, poll, post } from "../lib/api.js";
-import { fill, h, navigate, redraw } from "../lib/dom.js";
+import { get, path, poll, post } from "../lib/api.js";
+import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
-import { AGREEMENT_IS_PUBLIC, agree, renderCaution, renderForYou } from "../room/response.js";
+import { renderProposal } from "../room/proposal.js";
+import { mayAnswer, renderAskedAgain, renderResponse } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -72,33 +73,35 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
   );
 
 /**
- * What leads in a room, in full, so that the reader can agree without opening it.
- * @param {Session} me @param {Api.NotificationOut} notification
+ * Load the rooms in which an announced proposal waits for the reader's answer.
+ * @param {Session} me @param {Api.NotificationOut[]} notifications
  */
-function renderProposal(me, { heading, title, text, link, room_id, proposal }) {
-  const [headline, ...own] = text.split("\n");
-  const sendAgreement = async () => {
-    try {
-      await agree(room_id, me.uid, proposal.option);
-      await markRead(me, { room_id, kind: "invited" });
-    } finally {
-      navigate(); // After a refusal too, since something else may lead by now.
-    }
-  };
+async function loadProposed(me, notifications) {
+  /** @param {string} wanted */
+  const listRooms = (wanted) => notifications.filter(({ kind }) => kind === wanted).map(({ room_id }) => room_id);
+  const ids = [...new Set(listRooms("proposed"))].filter((id) => !listRooms("decided").includes(id));
+  const person = me.owner ? me.uid : null;
+  // One that cannot be loaded stays in the list of notifications.
+  const loads = await Promise.allSettled(ids.map((id) => get("/rooms/{id}/details", { id, person })));
+  const rooms = loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : []));
+  return rooms.filter((room) => mayAnswer(room) && room.debate.you.response === "none");
+}
+
+/**
+ * A proposal in full, so that the reader can answer without opening its room.
+ * @param {Session} me @param {Api.RoomState} room
+ */
+function renderProposed(me, room) {
+  const { room_id, title, debate } = room;
+  const reload = () => markRead(me, { room_id }).then(() => navigate());
   return h(
     ".card.stack.question.notice.proposal-card",
-    { role: "group", "aria-label": `${heading}: ${title}` },
-    h("h2", heading),
-    h("a", { href: link }, title),
-    h("p", { dir: "auto" }, h("b", headline)),
-    proposal.is_debate_pending && renderCaution(),
-    renderForYou(own),
-    proposal.details.map(renderLine),
-    actions(
-      button("Agree", sendAgreement, { class: "primary" }),
-      h("a.button", { href: link }, "Read more or object"),
-      h("small", AGREEMENT_IS_PUBLIC),
-    ),
+    { role: "group", "aria-label": `Proposal: ${title}` },
+    h("a", { href: path`#/rooms/${room_id}` }, title),
+    debate.notice && h("p.standing.fair", debate.notice),
+    renderAskedAgain(debate),
+    renderProposal(debate.proposal, room.you.for_you),
+    renderResponse(room, me.uid, reload),
   );
 }
 
@@ -118,10 +121,11 @@ function announces(notification, questions) {
 /** @param {ViewContext} context */
 export async function inboxView({ me }) {
   const [inbox, settings] = await Promise.all([
-    get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, proposals: true }),
+    get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
     renderEmailSettings(me),
   ]);
-  const proposals = h(".stack.questions");
+  const proposed = await loadProposed(me, inbox.notifications);
+  const cards = proposed.map((room) => renderProposed(me, room));
   const waiting = h(".stack.questions", { "aria-live": "polite" });
   const aboutFiles = h(".stack.questions");
   const list = h("ul.rows");
@@ -132,22 +136,11 @@ export async function inboxView({ me }) {
   /** @type {Api.Question[]} */
   let questions = [];
   let offset = 0;
-  const listProposals = () => [...loaded.values()].filter(({ proposal }) => proposal);
   /** A proposal stands for its room's other requests to answer. @param {string} room @param {string} kind */
-  const isCovered = (room, kind) => REQUESTS.includes(kind) && listProposals().some(({ room_id }) => room_id === room);
+  const isCovered = (room, kind) => REQUESTS.includes(kind) && proposed.some(({ room_id }) => room_id === room);
   /** @param {Api.Question} question */
   const render = (question) => renderQuestion(question, () => navigate());
-  /** A private question about a proposal quotes it, and comes before Agree. @param {Api.NotificationOut} notification */
-  const findCheck = ({ room_id, proposal }) =>
-    questions.find(({ room, candidate }) => room === room_id && candidate === proposal.option);
-  /** @param {Api.NotificationOut} notification */
-  const renderNextStep = (notification) => {
-    const check = findCheck(notification);
-    return check ? render(check) : renderProposal(me, notification);
-  };
   const showList = () => {
-    const proposed = listProposals();
-    redraw(proposals, [proposed, proposed.map(findCheck)], () => proposed.map(renderNextStep));
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
       .filter(({ room_id, kind }) => !isCovered(room_id, kind));
@@ -162,7 +155,7 @@ export async function inboxView({ me }) {
       more,
       notifications.length === PAGE_SIZE &&
         button("Show older", () =>
-          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset, proposals: true }).then(append),
+          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset }).then(append),
         ),
     );
   };
@@ -173,8 +166,7 @@ export async function inboxView({ me }) {
     if (found.length) nothing.remove();
     const urgent = found.filter(({ room, kind }) => !ABOUT_FILES.includes(kind) && !isCovered(room, kind));
     const later = found.filter(({ kind }) => ABOUT_FILES.includes(kind));
-    const checks = listProposals().map(findCheck);
-    fill(waiting, urgent.filter((question) => !checks.includes(question)).map(render));
+    fill(waiting, urgent.map(render));
     fill(aboutFiles, later.length > 0 && fold(later.map(render), 1));
     showList();
   });
@@ -187,8 +179,8 @@ export async function inboxView({ me }) {
         inbox.unread > 0 &&
         button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
     ),
-    proposals,
     waiting,
+    h(".stack.questions", cards),
     h(".columns", h(".stack", newest ? [list, more] : nothing, aboutFiles), settings),
   ];
 }

@@ -1,9 +1,10 @@
 // Whatever waits for the reader's answer, in the inbox, in a room or in a dialog.
 
+import { textBox } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { actions, button, form, input, openDialog, toast } from "../lib/widgets.js";
+import { actions, button, checkbox, field, form, input, openDialog, toast } from "../lib/widgets.js";
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { findSubject } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
@@ -15,6 +16,7 @@ import { renderChangesQuestion } from "../twin/links.js";
 function writeHeading({ kind, answers, title }) {
   if (kind === "aside") return title;
   if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
+  if (kind === "private") return "The mediator asks you in private";
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
   if (kind === "limits") return "Are these all your limits?";
@@ -40,6 +42,7 @@ export function renderQuestion(question, onAnswered, room) {
   const renderBody = () => {
     if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
+    if (kind === "private") return renderPrivateQuestion(question, send);
     return renderAnswers(question, send, room);
   };
   const href = question.room ? path`#/rooms/${question.room}` : "#/profile/sources";
@@ -64,18 +67,40 @@ function findOption(room, { issue, candidate }) {
   return findSubject(listed, candidate);
 }
 
-/** Leave out a question's quotation of the proposal that its room shows. @param {string} text @param {Room} [room] */
-function omitShownProposal(text, room) {
-  const shown = room?.result?.winner?.wording;
-  return shown ? text.split(`“${shown}”\n`).at(-1) : text;
+/**
+ * A question of the mediator: one that asks for permission to say a `sentence`, or any other.
+ * @param {Api.Question} question @param {Send} send
+ */
+function renderPrivateQuestion({ text, sentence, answers }, send) {
+  const asked = h("p", { dir: "auto" }, text);
+  /** @param {string} answer */
+  const renderButton = (answer) => button(answer, () => send({ answer }));
+  const box = textBox(sentence, { rows: 2, class: "growing" });
+  if (sentence) {
+    const [tellThem, ...refusals] = answers;
+    const tell = () => send(box.value === sentence ? { answer: tellThem } : { answer: box.value, tell_group: true });
+    const words = field("The others would read, under your name:", box, "You can edit it.");
+    return [asked, form(tell, words, actions(h("button.primary", tellThem), refusals.map(renderButton)))];
+  }
+
+  const inWords = form(
+    (data) => send({ answer: box.value, tell_group: data.has("tell_group") }),
+    field("Your answer", box),
+    actions(h("button", "Send"), checkbox("Tell the group", { name: "tell_group" })),
+  );
+  return [
+    asked,
+    actions(answers.map(renderButton)),
+    h("details", h("summary", "Answer in words"), inWords),
+    h("small", "Only the mediator, an AI, reads your answer, unless you tell the group. Your twin learns from it."),
+  ];
 }
 
 /** @param {Api.Question} question @param {Send} send @param {Room} [room] */
 function renderAnswers(question, send, room) {
   const option = findOption(room, question);
-  const asked = omitShownProposal(question.text, room);
-  const text = option ? withLocalTimes(asked, [option], room) : asked;
-  const field = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
+  const text = option ? withLocalTimes(question.text, [option], room) : question.text;
+  const words = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = ["limits", "unread"].includes(question.kind) && h("a.button", { href: limitsForm }, "Add a limit");
   const toBallot = path`#/rooms/${question.room}`;
@@ -89,7 +114,7 @@ function renderAnswers(question, send, room) {
           question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))),
           addLimit,
         )
-      : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), field),
+      : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), words),
   ];
 }
 

@@ -9,6 +9,7 @@ import { isNamed, renderTitle } from "../room/title.js";
 import { createIssueEditor } from "./issues.js";
 import { renderSummary } from "./summary.js";
 import {
+  createModeSwitch,
   expectedField,
   guestsCheckbox,
   readParticipants,
@@ -230,7 +231,11 @@ function renderPreview(
     renderTerms(names, votingRules, earlier, expected, !existing && field("Name of the project", projectName)),
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
-  const secrecy = earlier?.config.is_secret ? "Votes are secret." : "Votes are public.";
+  const isSecret = Boolean(earlier?.config.is_secret);
+  const secrecy = isSecret ? "Votes are secret." : "Votes are public.";
+  const mode = createModeSwitch(preview.mode, preview.may_debate);
+  mode.setSecret(isSecret);
+  fields.addEventListener("change", () => mode.setSecret(fields.querySelector("[value=secret]:checked") !== null));
   const summary = h(".stack", renderSummary(preview), h("small", recipients, secrecy, " It closes within three days."));
   const showFields = () => {
     summary.remove();
@@ -247,6 +252,7 @@ function renderPreview(
     h(".spread", h("h2", "Is this what you meant?"), edit),
     summary,
     fields,
+    mode.element,
     size === 1 && expected,
     mayAddGuests && guestsCheckbox(expected.querySelector("input")),
     actions(

@@ -1,23 +1,43 @@
 // The terms of a new room: who sees the votes, when it closes, who takes part and how it counts.
 
 import { fieldProblem } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { h, redraw } from "../lib/dom.js";
 import { getViewerZone } from "../lib/format.js";
 import { withSearch } from "../lib/people.js";
-import { checkbox, field, input, select } from "../lib/widgets.js";
+import { checkbox, field, input, quietButton, select } from "../lib/widgets.js";
 import { findInstant, readClock } from "../lib/zones.js";
 
-const MODES = [
-  ["", "A debate"],
-  ["poll", "A poll, without a debate"],
-];
+const MODES = {
+  debate: "The twins debate, and a mediator writes one proposal. Everybody agrees or objects.",
+  poll: "Everybody marks each option, and the votes are counted.",
+};
+
+/**
+ * Say whether it will be a debate or a poll. The form sends what it says.
+ * @param {Api.PreviewOut["mode"]} mode @param {boolean} mayDebate
+ */
+export function createModeSwitch(mode, mayDebate) {
+  const element = h(".spread.mode", { role: "group", "aria-label": "Debate or poll" });
+  /** @param {typeof mode} chosen @param {boolean} maySwitch */
+  const show = (chosen, maySwitch) => {
+    const other = chosen === "debate" ? "poll" : "debate";
+    redraw(element, [chosen, maySwitch], () => [
+      h("p", h("b", `A ${chosen}`), h("small", MODES[chosen])),
+      input("mode", { type: "hidden", value: chosen }),
+      maySwitch && quietButton(`Switch to a ${other}`, () => show((mode = other), true)),
+    ]);
+  };
+  /** Secret votes always make a poll. @param {boolean} isSecret */
+  const setSecret = (isSecret) => show(isSecret ? "poll" : mode, mayDebate && !isSecret);
+  return { element, setSecret };
+}
 
 /** @param {number} value */
 export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
     input("expected", { type: "number", min: 2, max: 200, value }),
-    "Count yourself. The room closes once that many have answered. More can join only if you approve.",
+    "Count yourself. The room closes once that many have answered. Further guests need your approval.",
   );
 
 /** @param {Fields} data */
@@ -84,11 +104,7 @@ export function renderTerms(members, votingRules, earlier, expected, extra) {
         ".stack.inset",
         extra,
         size > 1 && !earlier && renderParticipants(members, expected.querySelector("input")),
-        h(
-          ".pair",
-          field("Mode", select("mode", MODES)),
-          field("Voting rule", select("rule", [["", "Automatic"], ...Object.entries(votingRules)])),
-        ),
+        field("Voting rule of a poll", select("rule", [["", "Automatic"], ...Object.entries(votingRules)])),
         checkbox("Add “Abstain” to lists of options", { name: "abstention" }),
       ),
     ),

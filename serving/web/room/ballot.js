@@ -4,10 +4,9 @@ import { Problem, post } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
 import { field, input, quietButton, tag, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
-import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
-import { announceChange } from "./status.js";
+import { describeOption, isLong, renderMarks } from "./marks.js";
 
-/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice" | "secret">} Paper */
+/** @typedef {Pick<Api.OwnBallot, "sections" | "version" | "notice" | "secret">} Paper */
 
 const IDEA_HINT =
   "These exact words become an option that everybody votes on. For a wish or a diet, write a comment in the room.";
@@ -30,8 +29,6 @@ export function createBallot(onChange) {
   let version;
   /** @type {Api.BallotSection[]} */
   let shown = [];
-  /** @type {Paper["proposal"]} */
-  let proposal;
   /** @param {string} issue @param {Api.BallotRow} row */
   const keyOf = (issue, { option }) =>
     JSON.stringify([issue, option.id, option.label, option.start, option.end, option.facts]);
@@ -67,23 +64,11 @@ export function createBallot(onChange) {
     group.classList.toggle("from-twin", isTwins);
     return group;
   };
-  const findProposalAnswer = () => marked.get(proposal?.id) ?? proposal?.answer;
-  const renderProposal = () => {
-    const { id, wording } = proposal;
-    const title = "The mediator’s proposal";
-    return h(
-      ".mark-row.mediated",
-      { role: "radiogroup", "aria-label": title, oninput: ({ target }) => marked.set(id, target.value) },
-      h("div", h("b", title), h("p.wording", { dir: "auto" }, wording)),
-      renderMarks(id, findProposalAnswer(), RATINGS),
-      proposal.in_doubt ? h("small.caution", IN_DOUBT) : h("small", "“Cannot” rules it out."),
-    );
-  };
   /** @param {Api.BallotSection} section */
   const renderIdea = ({ issue, rows }) => {
     if (!ideas.has(issue)) ideas.set(issue, input("ideas", { maxlength: 100 }));
     return field(
-      rows.length || proposal ? "Another idea (optional)" : "What do you suggest?",
+      rows.length ? "Another idea (optional)" : "What do you suggest?",
       ideas.get(issue),
       IDEA_HINT,
     );
@@ -96,7 +81,7 @@ export function createBallot(onChange) {
     const titleOf = (section) => {
       if (section.kind === "assignment") return "Would you take this on?";
       if (shown.length > 1) return capitalise(section.issue);
-      return proposal ? "Or something else?" : "What works for you?";
+      return "What works for you?";
     };
     /** @param {Api.BallotSection} section */
     const renderSection = (section) => [
@@ -115,8 +100,7 @@ export function createBallot(onChange) {
   /** @returns {Api.VoteIn} */
   const collect = () => {
     /** @type {Api.VoteIn} */
-    const vote = { answers: {}, ideas: {}, version, proposal_id: proposal?.id };
-    vote.proposal = RATINGS.find(({ value }) => value === findProposalAnswer())?.value;
+    const vote = { answers: {}, ideas: {}, version };
     for (const { issue, rows } of shown) {
       const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
       if (answers.length) vote.answers[issue] = Object.fromEntries(answers);
@@ -127,7 +111,7 @@ export function createBallot(onChange) {
   };
   const isMarked = () => {
     const vote = collect();
-    return Boolean(vote.proposal) || Object.keys({ ...vote.answers, ...vote.ideas }).length > 0;
+    return Object.keys({ ...vote.answers, ...vote.ideas }).length > 0;
   };
   /** Whether sending it would only accept what the twin has filled in. */
   const isLeftToTwin = () => {
@@ -141,17 +125,15 @@ export function createBallot(onChange) {
   /** @param {Paper} paper @param {string} timezone */
   const show = (paper, timezone) => {
     version = paper.version;
-    proposal = paper.proposal;
-    redraw(element, [paper.sections, proposal, paper.notice], () => [
-      proposal && renderProposal(),
+    redraw(element, [paper.sections, paper.notice], () => [
       render(paper.sections, timezone),
       shown.length > 0 && renderTerms(paper),
     ]);
     onChange();
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
-  const isEmpty = () => !shown.length && !proposal;
-  return { element, show, collect, read, clearIdeas, isEmpty, isMarked, isLeftToTwin, getVersion: () => version };
+  const isEmpty = () => !shown.length;
+  return { element, show, read, clearIdeas, isEmpty, isLeftToTwin, getVersion: () => version };
 }
 
 /** @param {ReturnType<typeof createBallot>} ballot */
@@ -159,21 +141,20 @@ export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right
 
 /** @param {string} id @param {string} uid @param {ReturnType<typeof createBallot>} ballot */
 export async function acceptBallot(id, uid, ballot) {
-  const { version, proposal_id = "" } = ballot.collect();
-  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version, proposal_id });
+  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version: ballot.getVersion() });
   toast("Your answer is in.");
 }
 
-/** @param {string} id @param {string} uid */
-export const renderDelegation = (id, uid) =>
+/** @param {string} id @param {string} uid @param {Action} reload */
+export const renderDelegation = (id, uid, reload) =>
   quietButton("Leave it to my twin", async () => {
-    await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, delegate: true }).finally(announceChange);
+    await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, delegate: true }).finally(reload);
     toast("Your twin answers for you.");
   });
 
 /** @param {Paper} paper */
-function renderTerms({ sections, proposal, notice, secret }) {
-  const hasDoubts = proposal?.in_doubt || sections.flatMap(({ rows }) => rows).some((row) => row.in_doubt);
+function renderTerms({ sections, notice, secret }) {
+  const hasDoubts = sections.flatMap(({ rows }) => rows).some((row) => row.in_doubt);
   const hasSuggestions = sections.flatMap(({ rows }) => rows).some(({ answer, suggested }) => suggested && !answer);
   const terms = [
     hasSuggestions &&

@@ -59,7 +59,7 @@ function describeOutcome({ issue, option }, { result, status, issues }) {
   if (!winner || (status === "open" && result.outcome === "tied")) return "";
   const mark = status === "closed" ? "Chosen" : "Leads";
   const chosen = winner.choices.find((choice) => choice.issue === issue)?.candidates ?? [];
-  if (chosen.some(({ id, listed_id }) => (listed_id ?? id) === option)) return mark;
+  if (chosen.some(({ id }) => id === option)) return mark;
   if (option !== OWN_ROW) return "";
   const isTask = issues.some(({ name, kind }) => name === issue && kind === "assignment");
   if (isTask) return chosen[0]?.label;

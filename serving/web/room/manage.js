@@ -1,11 +1,11 @@
-// What an organiser does with a room: confirm, correct, close, reopen, cancel and delete it.
+// What an organiser does with a room: confirm, correct, steer, close, reopen, cancel and delete it.
 
-import { del, patch, path, post } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { del, patch, path, post, put } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createIssueEditor } from "../question/issues.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
-import { announceChange, isActive } from "./status.js";
+import { announceChange, isActive, isBusy } from "./status.js";
 
 /** @param {Room} state @param {Api.RoomChangeIn} body */
 export const changeRoom = ({ room_id, status }, body) =>
@@ -46,7 +46,54 @@ export function renderControls(state) {
     status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
     may_manage && isActive(state) && button("Change the options", () => openCorrectionDialog(state)),
     managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
+    may_manage && isActive(state) && state.debate?.proposal?.author !== "planner" && renderModeControls(state),
   ];
+}
+
+/** @param {Room} state */
+const requestPass = ({ room_id }) => post("/rooms/{id}/passes", { id: room_id }).finally(announceChange);
+
+/** @param {Room} state @param {Api.PublicConfig["mode"]} mode */
+const switchMode = ({ room_id }, mode) => put("/rooms/{id}/mode", { id: room_id, body: { mode } }).then(announceChange);
+
+/** @param {Room} state */
+async function followWithPoll(state) {
+  const { room_id } = await post("/rooms/{id}/poll", { id: state.room_id });
+  navigate(path`#/rooms/${room_id}`);
+}
+
+/** @param {Room} state */
+function renderModeControls(state) {
+  const { status, debate, config, turnout } = state;
+  const isOpen = status === "open";
+  const isUnanswered = isOpen && !turnout?.answered;
+  if (!debate) {
+    const mayDebate = isUnanswered && Boolean(config.model) && !config.is_secret;
+    return mayDebate && button("Switch to a debate", () => switchMode(state, "debate"));
+  }
+  return [
+    isOpen && debate.proposal && button("Debate again", () => requestPass(state)),
+    isUnanswered
+      ? button("Switch to a poll", () => switchMode(state, "poll"))
+      : button("Follow with a poll", () => followWithPoll(state)),
+  ];
+}
+
+/**
+ * What the organiser can do for a debate that does not go on by itself.
+ * @param {Room} state
+ */
+export function renderMediation(state) {
+  const { status, debate, room_id: id } = state;
+  if (status !== "open") return null;
+  const primary = { class: "primary" };
+  if (debate.has_failed) {
+    const holdPoll = () => (debate.proposal ? followWithPoll(state) : switchMode(state, "poll"));
+    return [button("Try again", () => requestPass(state), primary), button("Hold a poll", holdPoll)];
+  }
+  if (debate.is_under_review)
+    return button("Put it to the people", () => post("/rooms/{id}/plan/put", { id }).then(announceChange), primary);
+  return !debate.proposal && !isBusy(state) && button("Propose now", () => requestPass(state));
 }
 
 /**
@@ -97,7 +144,9 @@ const openCloseDialog = (state) =>
     () => closeRoom(state, {}),
     h(
       "p",
-      "Twins stand in for those who have not answered. Everybody is told the result, and a chosen time is booked.",
+      "Twins stand in for those who have not answered. ",
+      state.debate && "The proposal is adopted if it is possible for all, and more are for it than against it. ",
+      "Everybody is told the result, and a chosen time is booked.",
     ),
     submitButton("Close it now"),
   );

@@ -10,9 +10,6 @@ export const ANSWERS = [
   { value: "no", label: "No", symbol: "✕", tone: "bad" },
 ];
 
-/** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
-export const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
-
 /** @param {Api.Candidate} candidate */
 export const isLong = ({ label, text, facts = [] }) => [label, ...facts].join(" ").length > 50 || Boolean(text);
 
@@ -42,11 +39,11 @@ export function describeOption(candidate, kind, timezone) {
 
 /**
  * The answers, as radio buttons.
- * @param {string} name @param {string} [chosen] @param {{ value: string, label: string, tone: string }[]} answers
+ * @param {string} name @param {string} [chosen]
  */
-export function renderMarks(name, chosen, answers = ANSWERS) {
-  /** @param {(typeof answers)[number]} answer */
+export function renderMarks(name, chosen) {
+  /** @param {(typeof ANSWERS)[number]} answer */
   const choice = ({ value, label, tone }) =>
     h("label", { class: tone }, h("input", { type: "radio", name, value, checked: value === chosen }), label);
-  return h(".marks", answers.map(choice));
+  return h(".marks", ANSWERS.map(choice));
 }

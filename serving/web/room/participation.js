@@ -21,7 +21,7 @@ import {
 } from "../lib/widgets.js";
 import { isLong, withSearch, isSample } from "../lib/people.js";
 import { renderAttendance } from "./attendance.js";
-import { announceChange, hasDebate, isActive } from "./status.js";
+import { announceChange, isActive } from "./status.js";
 
 const POLL_SECONDS = 5;
 
@@ -66,7 +66,7 @@ export function createParticipation(showsLink) {
 
 /** @param {Room} state */
 function warnOfGuests(state) {
-  if (state.config.proposal.admits_guests || !hasDebate(state)) return "";
+  if (state.config.proposal.admits_guests || !state.debate) return "";
   const hiding =
     "A link permanently hides what the twins and the mediator have written here, as it may be for members only.";
   if (state.status === "closed") return `${hiding} Votes and any decision stay.`;

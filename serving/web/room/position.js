@@ -16,13 +16,13 @@ export function createOwnPosition() {
   const card = createFoldedCard(h("h2", "Your position and note"), body);
   /** @param {Room} state */
   const update = (state) => {
-    const { debate: own, status, room_id } = state;
+    const { status, room_id } = state;
+    const own = state.you.debate;
     card.present(Boolean(own) && isActive(state), false);
     if (!own) return;
-    redraw(body, [own, status, describeEffect(state)], () => [
+    redraw(body, [own, status], () => [
       renderPosition(state),
       renderNote(state),
-      h("small", describeEffect(state)),
       h("small", h("a", { href: path`#/room-sharing/${room_id}` }, "Choose what your twin may say")),
     ]);
   };
@@ -30,17 +30,8 @@ export function createOwnPosition() {
 }
 
 /** @param {Room} state */
-const mayChange = ({ status }) => status === "open";
-
-/** @param {Room} state */
-function describeEffect(state) {
-  if (!mayChange(state)) return "You can change your note if the room is reopened.";
-  if (!state.passes_left) return "Changes are taken in when the room closes, or if the organiser starts a debate.";
-  return "Correcting your note starts another debate.";
-}
-
-/** @param {Room} state */
-function renderPosition({ debate: { position, mode }, room_id }) {
+function renderPosition({ you, room_id }) {
+  const { position, mode } = you.debate;
   if (position) return renderPart("Position", position.text, POSTED, renderWithdrawal(room_id, position));
   const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
   return renderPart("Position", "", why, null);
@@ -48,7 +39,7 @@ function renderPosition({ debate: { position, mode }, room_id }) {
 
 /** @param {Room} state */
 function renderNote(state) {
-  const { note } = state.debate;
+  const { note } = state.you.debate;
   /** @param {Fields} data */
   const save = async (data) => {
     await put("/rooms/{id}/notes/{uid}", { id: state.room_id, uid: state.me.uid, body: { text: data.get("text") } });
@@ -60,11 +51,8 @@ function renderNote(state) {
     const words = field("Your limits and wishes, without their causes", textBox(note, { required: false }), hint);
     openFormDialog("Your confidential note", save, words, submitButton("Save"));
   };
-  const audience = state.config.model
-    ? CONFIDENTIAL
-    : "Without an LLM, no mediator reads it. The limits in your profile still count.";
-  const control = mayChange(state) && button(note ? "Correct my note" : "Write a note", edit);
-  return renderPart("Confidential note", note, [!note && "Your note is empty. ", audience], control);
+  const control = state.status === "open" && button(note ? "Correct my note" : "Write a note", edit);
+  return renderPart("Confidential note", note, [!note && "Your note is empty. ", CONFIDENTIAL], control);
 }
 
 /** @param {string} title @param {string} text @param {Child} hint @param {Child} controls */

@@ -5,7 +5,7 @@ import { h, redraw } from "../lib/dom.js";
 import { tag } from "../lib/widgets.js";
 import { formatNumber } from "../lib/format.js";
 import { renderReasoning } from "../twin/evidence.js";
-import { renderReasons } from "./record.js";
+import { hasRecord, renderReasons } from "./record.js";
 import { isActive } from "./status.js";
 
 const NO_OPINION = 2.5;
@@ -34,8 +34,8 @@ export function createWhy() {
   /** @param {Room} state */
   const update = (state) => {
     current = state;
-    element.hidden = !isActive(state) || !(state.isParticipant || state.record.count || state.record.sections.length);
-    sealed.hidden = !state.isParticipant;
+    sealed.hidden = !state.isParticipant || Boolean(state.debate);
+    element.hidden = !isActive(state) || (sealed.hidden && !hasRecord(state));
     redraw(shared, [state.record, state.status], () => renderReasons(state));
     return loadOwn();
   };

@@ -3,10 +3,12 @@
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { renderInlineMarkdown } from "../lib/markdown.js";
+import { formatNames } from "../lib/people.js";
+import { renderUnabridgedMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
-import { changeRoom, closeRoom, renderNextStep, renderReversal } from "./manage.js";
-import { isProposed, renderForYou } from "./response.js";
+import { changeRoom, closeRoom, renderMediation, renderNextStep, renderReversal } from "./manage.js";
+import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
+import { mayAnswer, renderAskedAgain } from "./response.js";
 import { isActive } from "./status.js";
 import { renderTimeline } from "./timeline.js";
 import { describeTime, isDated } from "./times.js";
@@ -19,16 +21,44 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
  * @param {Room} state
  */
 export function renderHeadline(state) {
-  const { record, for_you, voted } = state;
-  const isMediated = record.written_by === "mediator";
+  const { record, for_you, debate } = state;
+  if (debate?.proposal) return renderDebated(state);
   const times = new Set(listChosen(state).map((candidate) => describeTime(candidate, state)));
   return [
-    isProposed(state) && (isMediated || !voted.length) && h("p.kicker", "The twins propose"),
-    h("h2.headline", { dir: "auto" }, isMediated ? renderInlineMarkdown(record.headline) : record.headline),
-    (isMediated || state.status !== "open") && h("p.count", { dir: "auto" }, record.count), // It may name a red line.
+    h("h2.headline", { dir: "auto" }, record.headline),
+    state.status !== "open" && h("p.count", { dir: "auto" }, record.count),
     renderForYou(for_you),
     !state.isParticipant && [...times].map((time) => h("p", capitalise(time))),
   ];
+}
+
+/** @param {Room} state */
+function renderDebated(state) {
+  const { proposal, notice, impossible } = state.debate;
+  const isRejected = state.status === "closed" && !state.result?.winner;
+  return [
+    h("p.kicker", nameProposal(state)),
+    notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
+    mayAnswer(state) && renderAskedAgain(state.debate),
+    renderImpossible(impossible),
+    renderProposal(proposal, isRejected ? [] : state.for_you),
+  ];
+}
+
+/** @param {Room} state */
+function nameProposal({ status, debate, result }) {
+  if (status === "closed") return result?.winner ? "Decided" : "Not adopted";
+  if (debate.is_under_review) return "Plan under review";
+  if (debate.proposal.author === "planner") return "Plan";
+  return debate.proposal.version > 1 ? "Revised proposal" : "Proposal";
+}
+
+/** Who has answered a debate's proposal, and whether that may still change. @param {Room} state */
+function describeAnswers({ status, debate, record, next_pass_at, name }) {
+  if (status !== "open") return record.count.replace(debate.notice, "").trim(); // The notice is shown above.
+  const agreed = debate.agreed.length > 0 && `Agreed so far: ${formatNames(debate.agreed.map(name))}.`;
+  const caution = next_pass_at && "The twins will take another look in a moment, so this may change.";
+  return [agreed, caution].filter(Boolean).join(" ");
 }
 
 /**
@@ -36,7 +66,7 @@ export function renderHeadline(state) {
  * @param {Room} state
  */
 export function renderOutcome(state) {
-  const { record, result, status, room_id: id } = state;
+  const { record, result, status, debate, room_id: id } = state;
   const chosen = listChosen(state);
   const action = state.actions.at(-1);
   const isBooked = status === "closed" && chosen.some(isDated);
@@ -45,16 +75,19 @@ export function renderOutcome(state) {
     name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
+    debate?.proposal && h("p.count", describeAnswers(state)),
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections
       .filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section))
-      .map((section) => renderSection(section, record)),
+      .map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
-    record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
-    actions(state.may_manage && [result && isActive(state) && renderRemedies(state), renderNextStep(state)]),
+    state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),
   ];
 }
+
+/** @param {Room} state */
+export const hasRecord = ({ record }) => Boolean(record.count || record.text || record.sections.length);
 
 /**
  * The rest of the record.
@@ -62,26 +95,27 @@ export function renderOutcome(state) {
  */
 export function renderReasons(state) {
   const { record, room_id: id } = state;
+  const proposal = state.debate?.proposal;
   const { assumption } = state.understanding;
   const mayReverse =
     state.may_manage && Boolean(assumption) && record.written_by === "code" && Boolean(state.result?.winner);
   const isStated = record.sections.some(({ lines }) => lines.includes(assumption));
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
-    record.sections.filter(({ name }) => REASONS.includes(name)).map((section) => renderSection(section, record)),
+    proposal?.explanation && renderUnabridgedMarkdown(proposal.explanation),
+    record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
+    record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
     mayReverse && !isStated && h("p", h("small", assumption)),
     actions(
-      Boolean(record.count || record.sections.length) && quietButton("Download the record", saveRecord),
+      hasRecord(state) && quietButton("Download the record", saveRecord),
       mayReverse && renderReversal(state),
     ),
   ];
 }
 
-/** Code's lines quote people, so they are no Markdown. @param {Api.RecordSection} section @param {Room["record"]} record */
-function renderSection({ name, title, lines }, { written_by }) {
-  const items = lines.map((line) =>
-    h("li", { dir: "auto" }, written_by === "mediator" ? renderInlineMarkdown(line) : line),
-  );
+/** Code's lines quote people, so they are no Markdown. @param {Api.RecordSection} section */
+function renderSection({ name, title, lines }) {
+  const items = lines.map((line) => h("li", { dir: "auto" }, line));
   return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
 }
 
@@ -102,6 +136,7 @@ function listChosen({ result, issues }) {
  * @param {Room} state
  */
 function renderRemedies(state) {
+  if (!state.result || !isActive(state)) return null;
   const pending = state.result.pending.map(({ kind }) => kind);
   const confirm = () => changeRoom(state, { confirmed: true });
   /** @param {Api.PublicAttendance} attendance */

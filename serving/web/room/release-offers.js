@@ -25,7 +25,7 @@ export function createReleaseOffers() {
   };
   /** @param {Room} state */
   const update = (state) => {
-    const note = state.status === "open" && state.debate?.mode !== "only_vote" && state.debate?.note;
+    const note = state.status === "open" && state.you.debate?.mode !== "only_vote" && state.you.debate?.note;
     redraw(element, note, () => note && renderOffers(state));
   };
   return { element, update };

@@ -1,81 +1,88 @@
-// The reader's answer to what leads: Agree or Object, and then what they have answered.
+// The reader's answer to a debate's proposal: Agree or Object, and then what they have answered.
 
-import { put } from "../lib/api.js";
+import { textBox } from "../conversation/conversation.js";
+import { post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { actions, button, quietButton, toast } from "../lib/widgets.js";
+import { actions, button, checkbox, field, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { renderDelegation } from "./ballot.js";
-import { announceChange } from "./status.js";
+import { renderChanges, renderTwinView } from "./proposal.js";
 
 export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
 export const AGREEMENT_IS_PUBLIC = "Everybody in the room sees who agrees.";
 
 const RECEIPTS = {
-  agreed: "You have agreed. If something else leads, you will be asked again.",
-  voted: "You have voted.",
-  accepted: "You have accepted your ballot.",
+  agreed: "You have agreed.",
+  objected: "You have objected.",
   delegated: "You have left this to your twin.",
 };
 
-/**
- * What the reader can agree to, if anything.
- * @param {Room} state
- */
-export const findLeader = ({ status, isParticipant, result }) =>
-  status === "open" && isParticipant && result?.outcome !== "tied" ? result?.winner : null;
+/** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */
+const drafts = new Map();
+
+/** @param {Api.RoomState} state */
+export const mayAnswer = ({ status, debate }) =>
+  status === "open" && Boolean(debate?.proposal && debate.you) && !debate.is_under_review;
 
 /**
- * Whether what leads comes before the ballot. The mediator's proposal always does, as the ballot would only repeat it.
- * @param {Room} state
+ * What has changed since the reader answered, if they are asked again.
+ * @param {Api.PublicDebate} debate
  */
-export function isProposed(state) {
-  const leader = findLeader(state);
-  return Boolean(leader) && (state.first_step === "agree" || Boolean(leader.wording));
-}
+export const renderAskedAgain = ({ proposal, you }) =>
+  you.is_asked_again && h(".stack.asked-again", h("p", ASKED_AGAIN), renderChanges(proposal));
 
 /**
- * Whether the reader has the last word among people, and the twins have yet to take it up.
- * @param {Room} state
+ * The parts belong directly in the proposal's card, where the buttons stay in view while it is read.
+ * @param {Api.RoomState} state @param {string} uid The reader's. @param {Action} reload
  */
-export const awaitsReply = ({ conversation, is_debate_pending }) =>
-  is_debate_pending && Boolean(conversation.findLast(({ kind, text }) => kind === "comment" && text)?.is_yours);
+export function renderResponse({ room_id: id, debate: { proposal, you } }, uid, reload) {
+  const agree = async () => {
+    await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { proposal: proposal.id } }).finally(reload);
+    toast(RECEIPTS.agreed);
+  };
+  const object = () => {
+    /** @param {Fields} data */
+    const send = (data) => sendObjection(id, uid, proposal.id, data).then(reload);
+    openFormDialog("Object", send, renderObjectionFields(id, you.objection), submitButton("Send my objection"));
+  };
+  if (you.response !== "none")
+    return [
+      you.response === "delegated" && renderTwinView(you),
+      actions(
+        h("p.answered", { role: "status" }, RECEIPTS[you.response]),
+        you.response !== "agreed" && quietButton("Agree", agree),
+        you.response !== "objected" && quietButton("Object", object),
+      ),
+    ];
 
-/** @param {string} id The room's. @param {string} uid @param {string} option The ID of what the reader was shown. */
-export async function agree(id, uid, option) {
-  await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { proposal: option } });
-  toast("You have agreed.");
-}
-
-export const renderCaution = () => h("p.asked-again", "The twins are taking another look, so this may change.");
-
-/** @param {string[]} lines What a result means for the reader. */
-export function renderForYou(lines) {
-  const items = lines.map((line) => h("li", line));
-  return items.length > 0 && h("ul.for-you", { "aria-label": "For you" }, items);
-}
-
-/** @param {Room} state @param {Action} onObject */
-export function renderResponse(state, onObject) {
-  const { room_id, me, response } = state;
-  if (!findLeader(state)) return null;
-
-  const sendAgreement = () => agree(room_id, me.uid, state.result.id).finally(announceChange);
-  if (response !== "none") {
-    const mayAgree = response !== "agreed" && isProposed(state);
-    return actions(
-      h("p.answered", { role: "status" }, RECEIPTS[response]),
-      mayAgree && quietButton("Agree", sendAgreement),
-      (response === "agreed" || mayAgree) && quietButton("Object", onObject),
-    );
-  }
-  if (!isProposed(state)) return actions(button("Agree", sendAgreement), h("small", AGREEMENT_IS_PUBLIC));
+  const twinView = renderTwinView(you);
   return [
-    awaitsReply(state) && h("p.answered", "They have your comment. It is not a vote, so answer once they are done."),
-    state.is_asked_again && !awaitsReply(state) && h("p.asked-again", ASKED_AGAIN),
-    actions(
-      button("Agree", sendAgreement, { class: !state.is_debate_pending && "primary" }),
-      button("Object", onObject),
-      renderDelegation(room_id, me.uid),
+    twinView,
+    h(
+      ".actions.answer-bar",
+      button("Agree", agree, { class: !twinView && "primary" }),
+      button("Object", object, { class: Boolean(twinView) && "primary" }),
+      renderDelegation(id, uid, reload),
     ),
-    h("small", AGREEMENT_IS_PUBLIC),
+    h("small.answer-terms", AGREEMENT_IS_PUBLIC),
   ];
+}
+
+/** @param {string} room @param {string} suggested What the reader's twin would write. */
+export function renderObjectionFields(room, suggested = "") {
+  const box = textBox(drafts.get(room) ?? suggested, { rows: 4, oninput: () => drafts.set(room, box.value) });
+  /** @param {string} name @param {string} label @param {string} hint */
+  const tick = (name, label, hint) => checkbox(h("span", label, " ", h("small", hint)), { name });
+  return [
+    field("What should change?", box, "Everybody in this room sees it with your name, unless you tick:"),
+    tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does."),
+    tick("veto", "Not possible for me", "Then it cannot be adopted as it stands."),
+  ];
+}
+
+/** @param {string} id The room's. @param {string} uid @param {string} proposal The ID of what they read. @param {Fields} data */
+export async function sendObjection(id, uid, proposal, data) {
+  const body = { proposal, text: data.get("text"), private: data.has("private"), veto: data.has("veto") };
+  await post("/rooms/{id}/objections/{uid}", { id, uid, body });
+  drafts.delete(id);
+  toast(RECEIPTS.objected);
 }

@@ -67,7 +67,7 @@ async function loadState(me, id, before) {
   const { people, progress, follow_up, you } = state;
   const reader = { me, isParticipant: people.participants.includes(me.uid) };
   const name = (/** @type {string} */ uid) => people.names[uid] ?? uid;
-  return { ...state, ...people, ...progress, ...follow_up, ...you, ...reader, fingerprint, name };
+  return { ...people, ...progress, ...follow_up, ...you, ...state, ...reader, fingerprint, name };
 }
 
 /**

@@ -1,5 +1,5 @@
-// A room is one screen: what leads or the ballot, the votes and the conversation, which comes first during a debate.
-// The rest is folded under "More".
+// A room is one screen: a debate's proposal or a poll's ballot and votes, and the conversation, which comes first until
+// there is a proposal. The rest is folded under "More".
 
 import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
@@ -19,7 +19,7 @@ import { renderOrigin } from "../projects/messages.js";
 import { createOwnPosition } from "./position.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
-import { awaitsReply, findLeader, isProposed, renderCaution, renderResponse } from "./response.js";
+import { mayAnswer, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
 
@@ -39,7 +39,7 @@ export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
   const awaitsGuests = first.config.proposal.admits_guests && first.participants.length < first.config.expected;
   const ballot = createOwnBallot(first);
-  const shared = createSharedParts(remove, ballot.object);
+  const shared = createSharedParts(remove);
   const participation = createParticipation(isAlone || awaitsGuests);
   const own = createPrivateParts(ballot.unfold);
   const nextSteps = createNextSteps();
@@ -51,7 +51,6 @@ export function createScreen(first, remove) {
   const seatRequests = h(".stack");
   const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, [
     shared.headline,
-    shared.caution,
     shared.response,
     shared.outcome,
     why.element,
@@ -67,7 +66,6 @@ export function createScreen(first, remove) {
   );
   const questions = h(".stack.if-filled", unfolded, privateCard, shared.superseded);
   const top = h(".stack", questions);
-  const belowProposal = h(".stack");
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
   const afterResult = h(".stack");
@@ -82,13 +80,13 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, belowProposal, offers.element, belowResult, seatRequests],
+      [beforeResult, record, offers.element, belowResult, seatRequests],
       [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
     more,
   );
-  const startsWithBallot = first.status === "open" && !isProposed(first) && !isDebating(first);
+  const startsWithBallot = first.status === "open" && !first.debate;
   const title = renderTitle(first, startsWithBallot);
   const children = [
     renderBackLink(first),
@@ -99,29 +97,26 @@ export function createScreen(first, remove) {
     renderOwnerSwitcher(first),
   ];
   let isLive = false;
-  /**
-   * Put a debate first while it lasts, unless that would move a ballot from under the reader's finger.
-   * @param {Room} state
-   */
+  /** @param {Room} state */
   const placeDebate = (state) => {
     const wasLive = isLive;
-    isLive = isDebating(state, wasLive) && (wasLive || !ballot.isInUse());
-    if (wasLive && !isLive && columns.getBoundingClientRect().top < 0)
-      toast("The debate is over. The result is at the top.");
+    isLive = isDebating(state);
+    if (wasLive && state.debate?.proposal && columns.getBoundingClientRect().top < 0)
+      toast("There is a proposal, at the top.");
     columns.classList.toggle("live", isLive);
   };
   /** @param {HTMLElement} part @param {HTMLElement} place */
   const move = (part, place) => part.parentElement === place || place.append(part);
   /** @param {Room} state */
   const placeBallot = (state) => {
-    if (state.status === "open") return isProposed(state) ? belowResult : beforeResult;
+    if (state.status === "open") return beforeResult;
     return state.closed_by === "twins" ? belowResult : folded;
   };
   /** @param {Room} state */
   const update = (state) => {
     const isOpen = state.status === "open";
     placeDebate(state);
-    record.hidden = state.status === "draft" || (isLive && !state.result);
+    record.hidden = state.status === "draft" || isLive;
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
     move(aboutLimits, isOpen ? unfolded : inPrivate);
@@ -134,15 +129,14 @@ export function createScreen(first, remove) {
   return { children, seatRequests, update };
 }
 
-/** @param {Parameters<typeof renderEndings>[1]} remove @param {Action} onObject */
-function createSharedParts(remove, onObject) {
+/** @param {Parameters<typeof renderEndings>[1]} remove */
+function createSharedParts(remove) {
   const parts = {
     status: h("p.status"),
     draft: h("div"),
     superseded: h(".stack"),
     headline: h(".stack.headlines", { "aria-live": "polite" }),
-    caution: h(".stack"),
-    response: h(".stack"),
+    response: h(".response"),
     outcome: h(".stack"),
     grid: h("div"),
     controls: actions(),
@@ -151,7 +145,7 @@ function createSharedParts(remove, onObject) {
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, result, understanding, record, grid } = state;
+    const { status, result, understanding, record, grid, debate } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(
@@ -159,15 +153,14 @@ function createSharedParts(remove, onObject) {
       state.superseded,
       () => state.superseded && h("p.card.notice.fair.superseded", state.superseded),
     );
-    redraw(parts.headline, [record, result, state.for_you, isProposed(state)], () => renderHeadline(state));
-    const mayChange = Boolean(findLeader(state)) && state.is_debate_pending;
-    redraw(parts.caution, mayChange, () => mayChange && renderCaution());
-    const answer = [findLeader(state) && result.id, state.response, state.is_asked_again, state.first_step];
-    redraw(parts.response, [answer, awaitsReply(state)], () => renderResponse(state, onObject));
-    redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
+    redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
+    const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
+    redraw(parts.response, answer, () => answer && renderResponse(state, state.me.uid, announceChange));
+    const progress = [state.actions, state.closed_by, state.next_pass_at, isDebating(state)];
+    redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
     redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
-    redraw(parts.controls, [terms, understanding], () => renderControls(state));
+    redraw(parts.controls, [terms, understanding, state.turnout, debate], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
       const usage = renderUsage(state.cost);
       return usage && h("details.card.folded-card", { id: "cost" }, h("summary", h("h2", "Cost")), usage);
@@ -196,7 +189,7 @@ function createPrivateParts(unfoldBallot) {
   const draw = (state, asked) => {
     /** @param {Api.Question} question */
     const render = (question) => renderQuestion(question, announceChange, state);
-    const others = asked.filter(({ kind }) => ["unknown", "limits", "unread", "aside"].includes(kind));
+    const others = asked.filter(({ kind }) => ["private", "unknown", "limits", "unread", "aside"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
     redraw(parts.questions, [others, state.status, state.result?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));

@@ -27,9 +27,6 @@ export const describeTurnout = ({ answered, expected }) =>
 /** @param {Pick<Api.RoomSummary, "status" | "phase">} room */
 export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";
 
-/** @param {Room} state */
-export const hasDebate = ({ config }) => config.mode !== "poll" && !config.is_secret;
-
 /** @param {Pick<Api.RoomSummary, "status">} room */
 export const statusTag = ({ status }) => tag(...STATUSES[status]);
 

@@ -22,17 +22,13 @@ export function openVoteDialog(state, send) {
     await send({ option, why, scores, post_why: Boolean(post_why) });
   };
   /** @param {Api.Option} option */
-  const favourite = ({ id, choices, wording }) => {
+  const favourite = ({ id, choices }) => {
     const candidates = choices.flatMap((choice) => choice.candidates);
     const parts = choices.map(({ issue, candidates: chosen }) => {
       const labels = chosen.map((candidate) => candidate.label).join(", ");
       return choices.length > 1 ? `${issue}: ${labels}` : labels;
     });
-    const label = withLocalTimes(
-      wording ? `The mediator’s proposal: ${parts.join(" · ")}` : parts.join(" · "),
-      candidates,
-      state,
-    );
+    const label = withLocalTimes(parts.join(" · "), candidates, state);
     return h("li", checkbox(label, { type: "radio", name: "option", value: id }));
   };
   /** @param {Issue} issue */

@@ -6,7 +6,7 @@ import { actions, checkbox, fold, openFormDialog, quietButton } from "../lib/wid
 import { announceChange } from "./status.js";
 
 const CONSEQUENCE =
-  "It disappears, with what an AI wrote after it, and the record is written again. Votes and an adopted decision stay.";
+  "It disappears, with what an AI wrote after it. Votes and an adopted decision stay.";
 const KEPT_BACK =
   "Your twin then says them in no project, and other rooms hide what it wrote from them. They still count in your sealed ballots.";
 const VISIBLE_ENTRIES = 5;

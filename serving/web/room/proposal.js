@@ -1,0 +1,89 @@
+// A debate's proposal as people read it: in its room, in the inbox and on an invitation.
+
+import { h } from "../lib/dom.js";
+import { renderUnabridgedMarkdown } from "../lib/markdown.js";
+import { renderTypedText } from "../lib/typed-text.js";
+import { tag } from "../lib/widgets.js";
+
+/** @type {Record<Api.ImpossibleLine["kind"], string>} */
+const LIMITS = {
+  time: "somebody’s time",
+  money: "a budget",
+  hours: "somebody’s hours",
+  food: "somebody’s diet",
+  access: "somebody’s access needs",
+  other: "a hard limit",
+};
+
+/** @param {string} text */
+const renderItem = (text) => h("li", { dir: "auto" }, text);
+
+/**
+ * All that an agreement names: the headline, the decision and its facts. A planner's words are shown as typed.
+ * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
+ */
+export function renderProposal({ author, headline, decision, fact_lines }, forYou = []) {
+  const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
+  return [
+    h("h2.headline", { dir: "auto" }, headline),
+    author === "mediator" ? renderUnabridgedMarkdown(decision) : renderTypedText(decision),
+    otherFacts.length > 0 && h("ul.facts", { "aria-label": "Facts" }, otherFacts.map(renderItem)),
+    renderForYou(forYou),
+  ];
+}
+
+/** @param {string[]} lines What a proposal or a result means for the reader. */
+export const renderForYou = (lines) =>
+  lines.length > 0 &&
+  h(".for-you", h("p.kicker", "For you"), h("ul", { "aria-label": "For you" }, lines.map(renderItem)));
+
+/**
+ * The lines that a revision has removed and added.
+ * @param {Api.ShownProposal} proposal
+ */
+export function renderChanges({ added, removed }) {
+  const lines = [...renderChanged("del", removed), ...renderChanged("ins", added)];
+  return lines.length > 0 && h("ul.changes", { "aria-label": "What changed" }, lines);
+}
+
+/** @param {"del" | "ins"} change @param {string[]} lines */
+function renderChanged(change, lines) {
+  const worded = lines.map(dropMarkup).filter(Boolean);
+  return worded.map((line) => h("li", { dir: "auto" }, h(change, line)));
+}
+
+/** A single line of a list or a table cannot be rendered as Markdown. @param {string} line */
+function dropMarkup(line) {
+  const cells = line.replace(/^\s*([-*>]|#+) |\*\*/g, "").split("|");
+  const filled = cells.map((cell) => cell.trim()).filter((cell) => /[^-:]/.test(cell));
+  return filled.join(" · ");
+}
+
+/**
+ * What the reader's twin has against the proposal.
+ * @param {Api.OwnAnswer} own
+ */
+export function renderTwinView({ twin, reasons, objection }) {
+  if (twin !== "against" && twin !== "impossible") return null;
+  const title = twin === "against" ? "Your twin is against this" : "Your twin finds this not possible for you";
+  return h(
+    ".twin-view",
+    { role: "group", "aria-label": title },
+    h("p", h("b", title), " ", tag("Only you see this")),
+    h("ul", reasons.map(renderItem)),
+    objection && h("small", "“Object” opens its objection, for you to edit and send."),
+  );
+}
+
+/** @param {Api.ImpossibleLine[]} lines Those of a plan. */
+export function renderImpossible(lines) {
+  /** @param {Api.ImpossibleLine} line */
+  const renderLine = ({ text, kind, is_certain }) =>
+    h(
+      "li",
+      h("q", { dir: "auto" }, dropMarkup(text)),
+      " ",
+      is_certain ? tag(`Conflicts with ${LIMITS[kind]}`, "bad") : tag(`May conflict with ${LIMITS[kind]}`, "fair"),
+    );
+  return lines.length > 0 && h("ul.twin-view", { "aria-label": "Impossible lines" }, lines.map(renderLine));
+}
