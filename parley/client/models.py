@@ -1004,8 +1004,8 @@ class InvitationOut(Model):
     """That of a poll."""
     proposal: ShownProposal | None = None
     """That of an open debate, if you can join at once. Send its `id` as `agree`."""
-    is_debate_pending: bool = False
-    """The twins are debating, so the proposal may change."""
+    decision_tokens: list[MarkdownToken] = Field(default_factory=list)
+    """Its decision, as POST /markdown parses it."""
 
 
 class InvitedRoom(Model):
@@ -1201,8 +1201,6 @@ class MarkdownText(Model):
     """A text to parse."""
 
     text: str
-    is_inline: bool = False
-    """Read only emphasis, code and links, as within a heading."""
 
 
 class MarkdownToken(Model):
@@ -1587,6 +1585,8 @@ class PreviewOut(Model):
     understanding: Understanding
     mode: Literal["debate", "poll"]
     """What kind of room it would be."""
+    may_debate: bool
+    """It can be a debate, which needs an LLM and public votes."""
     participants: list[str]
     """Who would be asked."""
     keeps_link: bool

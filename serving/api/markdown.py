@@ -32,7 +32,6 @@ class MarkdownText(Schema):
     """A text to parse."""
 
     text: FreeText
-    is_inline: bool = Field(False, description="Read only emphasis, code and links, as within a heading.")
 
 
 class MarkdownIn(Schema):
@@ -69,10 +68,10 @@ class MarkdownOut(Schema):
 @operation(SIGNED_IN)
 async def parse_markdown(services: Services, access: Access, body: MarkdownIn) -> MarkdownOut:
     """Parse texts as the web page shows them: HTML stays text, and links are http, https or mailto."""
-    return await _parse_in_thread(body)
+    return await parse_in_thread(body)
 
 
-async def _parse_in_thread(batch: MarkdownIn) -> MarkdownOut:
+async def parse_in_thread(batch: MarkdownIn) -> MarkdownOut:
     """Parse on the parser's thread. The operation cannot name that, because Ray pickles it with its globals."""
     return await asyncio.get_running_loop().run_in_executor(_PARSER_THREAD, parse_batch, batch)
 
@@ -80,11 +79,7 @@ async def _parse_in_thread(batch: MarkdownIn) -> MarkdownOut:
 def parse_batch(batch: MarkdownIn) -> MarkdownOut:
     """Parse each text by itself. This is not thread-safe."""
     parser = _get_parser()
-    tokens = []
-    for source in batch.texts:
-        parse = parser.parseInline if source.is_inline else parser.parse
-        tokens.append(list(_flatten_tokens(parse(source.text))))
-    return MarkdownOut(tokens=tokens)
+    return MarkdownOut(tokens=[list(_flatten_tokens(parser.parse(source.text))) for source in batch.texts])
 
 
 def _flatten_tokens(tokens: Sequence[Token]) -> Iterator[MarkdownToken]:

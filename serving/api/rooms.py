@@ -72,7 +72,7 @@ _MAY_ASK = (
     & if_present(manages_room, "body.follows")
 )
 _TWIN_S = 5
-_PROGRESS = {"ballots": "The twins are voting"}
+_PROGRESS = {"ballots": "The twins are voting", "debate": "The twins and the mediator are at work"}
 
 
 class _QuestionFields(RoomTerms):
@@ -178,6 +178,7 @@ class PreviewOut(Schema):
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
     mode: Mode = Field(description="What kind of room it would be.")
+    may_debate: bool = Field(description="It can be a debate, which needs an LLM and public votes.")
     participants: list[PersonId] = Field(description="Who would be asked.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
     reading: str | None = Field(description="Pass it to POST /rooms, which then opens what the LLM has read here.")
@@ -256,6 +257,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         mode=config.mode,
+        may_debate=bool(config.model) and not config.is_secret,
         understanding=describe_understanding(config),
         participants=list(config.proposal.participants),
         reading=parser.reading,

@@ -110,7 +110,7 @@ function renderJoinForm(me, token, invitation) {
   const show = (current) => {
     const { ballot: sections, version, notice, secret, timezone } = current;
     proposal = current.proposal;
-    if (proposal) remember({ text: proposal.decision, is_inline: false }, current.decision_tokens);
+    if (proposal) remember({ text: proposal.decision }, current.decision_tokens);
     fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
     ballot.show({ sections, version, notice, secret }, timezone);
   };

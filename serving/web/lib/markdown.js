@@ -10,14 +10,13 @@ const MAX_HIDDEN_MS = 2000;
 const whenVisible = new WeakMap();
 
 /** @param {string} text */
-export const renderMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text, is_inline: false });
+export const renderMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text });
 
 /**
  * Render a text that people are asked to agree to. If a link, a picture or a table would hide a word, it stays as typed.
  * @param {string} text
  */
-export const renderUnabridgedMarkdown = (text) =>
-  format(h(".markdown", { dir: "auto" }), { text, is_inline: false }, appendUnabridged);
+export const renderUnabridgedMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text }, appendUnabridged);
 
 /** @param {HTMLElement} root @param {Api.MarkdownToken[]} tokens @param {string} text */
 function appendUnabridged(root, tokens, text) {

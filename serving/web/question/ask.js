@@ -198,6 +198,7 @@ function renderPreview(
       question,
       admits_guests: needsLink,
       topics: readTopics(data, understanding.topics),
+      mode: mode.read(),
       ...readTerms(data),
     };
     const participants = earlier ? Object.keys(names) : readParticipants(data, Object.keys(names));

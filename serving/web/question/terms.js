@@ -13,7 +13,7 @@ const MODES = {
 };
 
 /**
- * Say whether it will be a debate or a poll. The form sends what it says.
+ * Say whether it will be a debate or a poll.
  * @param {Api.PreviewOut["mode"]} mode @param {boolean} mayDebate
  */
 export function createModeSwitch(mode, mayDebate) {
@@ -23,13 +23,12 @@ export function createModeSwitch(mode, mayDebate) {
     const other = chosen === "debate" ? "poll" : "debate";
     redraw(element, [chosen, maySwitch], () => [
       h("p", h("b", `A ${chosen}`), h("small", MODES[chosen])),
-      input("mode", { type: "hidden", value: chosen }),
       maySwitch && quietButton(`Switch to a ${other}`, () => show((mode = other), true)),
     ]);
   };
   /** Secret votes always make a poll. @param {boolean} isSecret */
   const setSecret = (isSecret) => show(isSecret ? "poll" : mode, mayDebate && !isSecret);
-  return { element, setSecret };
+  return { element, setSecret, read: () => mode };
 }
 
 /** @param {number} value */
@@ -184,12 +183,11 @@ export function readParticipants(data, members) {
  * @returns {Omit<Api.RoomIn, "project" | "question">}
  */
 export function readTerms(data) {
-  const chosen = ["mode", "rule"].filter((name) => data.get(name));
   return {
     wait_for_people: true,
     secret: data.get("votes") === "secret",
     expected: readExpected(data),
     closes_at: readDeadline(data),
-    ...Object.fromEntries(chosen.map((name) => [name, data.get(name)])),
+    rule: data.get("rule") || undefined,
   };
 }

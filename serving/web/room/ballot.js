@@ -67,11 +67,7 @@ export function createBallot(onChange) {
   /** @param {Api.BallotSection} section */
   const renderIdea = ({ issue, rows }) => {
     if (!ideas.has(issue)) ideas.set(issue, input("ideas", { maxlength: 100 }));
-    return field(
-      rows.length ? "Another idea (optional)" : "What do you suggest?",
-      ideas.get(issue),
-      IDEA_HINT,
-    );
+    return field(rows.length ? "Another idea (optional)" : "What do you suggest?", ideas.get(issue), IDEA_HINT);
   };
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */

@@ -92,7 +92,11 @@ export function renderMediation(state) {
     return [button("Try again", () => requestPass(state), primary), button("Hold a poll", holdPoll)];
   }
   if (debate.is_under_review)
-    return button("Put it to the people", () => post("/rooms/{id}/plan/put", { id }).then(announceChange), primary);
+    return button(
+      "Put it to the people",
+      () => post("/rooms/{id}/plan/put", { id, body: {} }).then(announceChange),
+      primary,
+    );
   return !debate.proposal && !isBusy(state) && button("Propose now", () => requestPass(state));
 }
 

@@ -77,9 +77,7 @@ export function renderOutcome(state) {
   return [
     debate?.proposal && h("p.count", describeAnswers(state)),
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
-    record.sections
-      .filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section))
-      .map(renderSection),
+    record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),
@@ -106,10 +104,7 @@ export function renderReasons(state) {
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
     mayReverse && !isStated && h("p", h("small", assumption)),
-    actions(
-      hasRecord(state) && quietButton("Download the record", saveRecord),
-      mayReverse && renderReversal(state),
-    ),
+    actions(hasRecord(state) && quietButton("Download the record", saveRecord), mayReverse && renderReversal(state)),
   ];
 }
 

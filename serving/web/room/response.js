@@ -1,7 +1,7 @@
 // The reader's answer to a debate's proposal: Agree or Object, and then what they have answered.
 
 import { textBox } from "../conversation/conversation.js";
-import { post, put } from "../lib/api.js";
+import { put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, checkbox, field, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { renderDelegation } from "./ballot.js";
@@ -34,7 +34,7 @@ export const renderAskedAgain = ({ proposal, you }) =>
  * The parts belong directly in the proposal's card, where the buttons stay in view while it is read.
  * @param {Api.RoomState} state @param {string} uid The reader's. @param {Action} reload
  */
-export function renderResponse({ room_id: id, debate: { proposal, you } }, uid, reload) {
+export function renderResponse({ room_id: id, debate: { proposal, you }, conversation }, uid, reload) {
   const agree = async () => {
     await put("/rooms/{id}/agreements/{uid}", { id, uid, body: { proposal: proposal.id } }).finally(reload);
     toast(RECEIPTS.agreed);
@@ -42,7 +42,14 @@ export function renderResponse({ room_id: id, debate: { proposal, you } }, uid, 
   const object = () => {
     /** @param {Fields} data */
     const send = (data) => sendObjection(id, uid, proposal.id, data).then(reload);
-    openFormDialog("Object", send, renderObjectionFields(id, you.objection), submitButton("Send my objection"));
+    // A draft that the twin has not posted may quote what its person keeps to themselves.
+    const isPrivate = Boolean(you.objection) && !conversation.some(({ text }) => text === you.objection);
+    openFormDialog(
+      "Object",
+      send,
+      renderObjectionFields(id, you.objection, isPrivate),
+      submitButton("Send my objection"),
+    );
   };
   if (you.response !== "none")
     return [
@@ -67,14 +74,15 @@ export function renderResponse({ room_id: id, debate: { proposal, you } }, uid, 
   ];
 }
 
-/** @param {string} room @param {string} suggested What the reader's twin would write. */
-export function renderObjectionFields(room, suggested = "") {
+/** @param {string} room @param {string} suggested What the reader's twin would write. @param {boolean} isPrivate */
+export function renderObjectionFields(room, suggested = "", isPrivate = false) {
   const box = textBox(drafts.get(room) ?? suggested, { rows: 4, oninput: () => drafts.set(room, box.value) });
   /** @param {string} name @param {string} label @param {string} hint */
-  const tick = (name, label, hint) => checkbox(h("span", label, " ", h("small", hint)), { name });
+  const tick = (name, label, hint, checked = false) =>
+    checkbox(h("span", label, " ", h("small", hint)), { name, checked });
   return [
     field("What should change?", box, "Everybody in this room sees it with your name, unless you tick:"),
-    tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does."),
+    tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
     tick("veto", "Not possible for me", "Then it cannot be adopted as it stands."),
   ];
 }
@@ -82,7 +90,7 @@ export function renderObjectionFields(room, suggested = "") {
 /** @param {string} id The room's. @param {string} uid @param {string} proposal The ID of what they read. @param {Fields} data */
 export async function sendObjection(id, uid, proposal, data) {
   const body = { proposal, text: data.get("text"), private: data.has("private"), veto: data.has("veto") };
-  await post("/rooms/{id}/objections/{uid}", { id, uid, body });
+  await put("/rooms/{id}/objections/{uid}", { id, uid, body });
   drafts.delete(id);
   toast(RECEIPTS.objected);
 }

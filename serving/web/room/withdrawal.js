@@ -5,8 +5,7 @@ import { h } from "../lib/dom.js";
 import { actions, checkbox, fold, openFormDialog, quietButton } from "../lib/widgets.js";
 import { announceChange } from "./status.js";
 
-const CONSEQUENCE =
-  "It disappears, with what an AI wrote after it. Votes and an adopted decision stay.";
+const CONSEQUENCE = "It disappears, with what an AI wrote after it. Votes and an adopted decision stay.";
 const KEPT_BACK =
   "Your twin then says them in no project, and other rooms hide what it wrote from them. They still count in your sealed ballots.";
 const VISIBLE_ENTRIES = 5;

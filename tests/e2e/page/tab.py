@@ -6,7 +6,7 @@ from playwright.sync_api import Locator, Page, ViewportSize, expect
 
 TIMEOUT_MS = 60_000
 DESKTOP = ViewportSize(width=1160, height=720)
-PHONE = ViewportSize(width=375, height=720)
+PHONE = ViewportSize(width=390, height=720)
 
 _REACHABLE = ":is(dialog *, body:not(:has(dialog)) *):not([inert] *)"
 _FIND_UNNAMED_CONTROLS = """[...document.querySelectorAll("a, button, input, select, textarea")]
@@ -46,8 +46,21 @@ class Tab:
 
     def open_as(self, uid: str, url: str) -> None:
         """Open the first URL as one person of a server without sign-in."""
-        self.page.add_init_script(f"sessionStorage.setItem('person', {uid!r})")
+        self.page.add_init_script(f"sessionStorage.person ??= {uid!r}")
         self.page.goto(url)
+
+    def continue_as(self, uid: str, fragment: str) -> None:
+        """Load another view of that server as another person."""
+        self.page.evaluate(f"sessionStorage.person = {uid!r}; history.replaceState(null, '', '#/{fragment}')")
+        self.page.reload()
+
+    def tap(self, name: str) -> None:
+        """Click a button that a phone must show without scrolling."""
+        self.page.set_viewport_size(PHONE)
+        self.page.evaluate("scrollTo(0, 0)")
+        button = self.page.get_by_role("button", name=name, exact=True)
+        expect(button).to_be_in_viewport(ratio=1)
+        button.click()
 
     def mark(self, option: str, answer: str) -> None:
         self.page.get_by_role("radiogroup", name=option).get_by_role("radio", name=answer, exact=True).check()

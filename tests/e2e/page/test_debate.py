@@ -1,32 +1,263 @@
-"""A member follows the twins' debate and takes part in it, in a real browser."""
+"""Members follow a negotiation and take part in it, in a real browser. The LLM's words are scripted."""
 
-import json
-from pathlib import Path
 from threading import Event
-from typing import Any
 
 from playwright.sync_api import expect
 
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, make_options, running_server
-from tests.fakes.judgements import judge_all
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
+from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+
+QUESTION = "How do we stop fake profiles in our dating app?"
+SAFETY = "Fake profiles are why my friends left other apps, so I want every member checked."
+SIGN_UP = "I am against a selfie at sign-up. In our last test, a third of new people gave up there."
+REVIEWING = "I ran a review queue for two years, and could clear it daily."
+PERMISSION = "I built a selfie check at my last job."
+TASKS = """
+| Who | What | By |
+| --- | --- | --- |
+| Ana | Builds the check | 19 June |
+| Chloe | Reviews unclear cases | Daily |"""
+FACTS = {"tasks": [{"label": "Build the check", "owner": "Ana", "hours": 12}]}
+FIRST = Move(
+    "Every member sends a selfie at sign-up",
+    f"- Nobody sees a profile before the check.\n- Selfies are deleted once they are checked.\n{TASKS}",
+    facts=FACTS,
+)
+SECOND = Move(
+    "Check members before their first message",
+    f"- Anybody can join and browse at once.\n- Selfies are deleted once they are checked.\n{TASKS}",
+    "### Reasons\n- No unchecked account can write to anybody, as Ana wants.\n- Joining stays as quick as Ben needs.\n"
+    "### Rejected\n- A check on joining lost a third of new people.",
+    when="I object.",
+    facts=FACTS,
+    ask_people={"Ana": ("May I tell the others why you should build it?", PERMISSION), "Ben": "Is 19 June in time?"},
+)
+THIRD = Move(
+    SECOND.headline,
+    SECOND.decision.replace("once they are checked", "**within 24 hours**"),
+    SECOND.explanation,
+    when="needs a deadline",
+    facts=FACTS,
+)
+SENTENCES = {
+    SAFETY: entry("like", "checked members", strength=1),
+    SIGN_UP: entry("dislike", "a selfie at sign-up", strength=1),
+    REVIEWING: entry("skill", "running a review queue"),
+}
+
+
+def create_team(client: ApiClient, project: str) -> list[str]:
+    notes = {"ana": {"notes.md": SAFETY}, "ben": {"notes.md": SIGN_UP}, "chloe": {"notes.md": REVIEWING}}
+    return client.create_group(project, notes, opted_in=True)
+
+
+def test_a_whole_negotiation_on_a_phone(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    may_propose = Event()
+    llm.play(
+        Scenario(
+            sentences=SENTENCES,
+            issues=[{"type": "choice", "name": "policy", "options": [], "pick": "one"}],
+            open_questions=["Who could clear a review queue?"],
+            moves=[FIRST, SECOND, THIRD],
+            answers={"MediatorText": lambda _: None if may_propose.wait(120) else ""},
+        )
+    )
+    ana, ben, chloe = people = create_team(client, "page-talks")
+    room = client.open_room("page-talks", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
+    tab.page.set_viewport_size(PHONE)
+    tab.open_as(ana, f"{server.url}/#/rooms/{room}")
+    messages = tab.page.get_by_role("article")
+    expect(messages.last).to_have_class("said by-twin hue-2 is-reply beneath")
+    expect(messages.nth(3)).to_contain_text("Who could clear a review queue?")
+    expect(tab.page.get_by_role("status").get_by_text("are at work")).to_be_in_viewport(ratio=1)
+    expect(tab.record).to_be_hidden()
+    tab.check_layout("live")
+
+    may_propose.set()
+    expect(tab.record).to_contain_text(SECOND.headline)
+    expect(messages).to_contain_text([FIRST.headline, f"I object. {SIGN_UP}", SECOND.headline])
+    expect(messages.get_by_role("deletion")).to_have_text([FIRST.headline, "Nobody sees a profile before the check."])
+    expect(messages.get_by_role("insertion")).to_have_text([SECOND.headline, "Anybody can join and browse at once."])
+    expect(tab.record.get_by_role("cell", name="Builds the check")).to_be_visible()
+    expect(tab.record.get_by_role("list", name="For you")).to_have_text("Build the check: Ana, 12 h")
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+    expect(tab.page.get_by_label("The others would read")).to_have_value(PERMISSION)
+    tab.check_layout("permission")
+    tab.tap("Tell them")
+    expect(messages.last).to_contain_text(PERMISSION)
+    client.api.wait_for_room(room)
+    tab.check_layout("proposed")
+    tab.tap("Agree")
+    expect(tab.record).to_contain_text("You have agreed.")
+
+    tab.continue_as(ben, "inbox")
+    card = tab.page.get_by_role("group", name="Proposal: Fake profiles")
+    expect(card).to_contain_text(SECOND.headline)
+    tab.expect_text("Is 19 June in time?")
+    tab.check_layout("inbox-proposal")
+    tab.tap("Yes")
+    expect(tab.page.get_by_role("group", name="The mediator asks")).to_have_count(0)
+    tab.press("Object", card)
+    expect(tab.page.get_by_role("dialog").get_by_role("textbox")).to_have_count(1)
+    tab.type("What should change?", "Deleting needs a deadline.")
+    tab.check_layout("objection")
+    tab.press("Send my objection")
+    expect(card).to_have_count(0)
+
+    tab.continue_as(ana, f"rooms/{room}")
+    expect(messages.filter(has_text="Deleting needs a deadline.")).to_contain_class("beneath")
+    tab.unfold("More")
+    tab.press("Debate again")  # Otherwise the room would pause first.
+    expect(tab.record).to_contain_text("This has changed since you answered")
+    expect(tab.record.get_by_role("insertion")).to_have_text("Selfies are deleted within 24 hours.")
+    tab.check_layout("asked-again")
+    tab.press("Agree")
+    for person in (ben, chloe):
+        client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
+    expect(tab.decision).to_have_text(SECOND.headline)
+    expect(tab.record).to_contain_text("3 of 3 answered in person.")
+    tab.page.reload()
+    tab.unfold("Why?")
+    tab.expect_text("Joining stays as quick as Ben needs.")
+    tab.check_layout("debate", height=1180)
+
+
+def test_a_twin_against_offers_its_objection_in_private(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    hidden = "Read [the menu](https://example.org/pay-60-euros). ![](https://example.org/x.png) <b hidden>Cash.</b>"
+    llm.play(Scenario(moves=[Move("Karaoke on Friday", hidden)]))
+    dora, emil = people = client.create_group("page-against", {"dora": {"a.md": "I am afraid of karaoke."}, "emil": {}})
+    room = client.decide("page-against", "Party: karaoke or bowling?", people, wait_for_people=True)["room_id"]
+    tab.open_as(dora, f"{server.url}/#/rooms/{room}")
+    expect(tab.record.locator(".markdown:not(.pending)").first).to_have_text(hidden)
+    expect(tab.page.get_by_role("group", name="Your twin is against this")).to_contain_text("karaoke")
+    tab.check_layout("twin-against")
+
+    tab.press("Object")
+    assert "karaoke" in tab.page.get_by_label("What should change?").input_value()
+    expect(tab.page.get_by_label("Only to the mediator")).to_be_checked()
+    tab.type("What should change?", "I will not sing.")
+    tab.page.get_by_label("Not possible for me").check()
+    tab.press("Send my objection")
+    expect(tab.record).to_contain_text("You have objected.")
+
+    tab.continue_as(emil, f"rooms/{room}")
+    expect(tab.record).to_contain_text("This is not possible for somebody.")
+    expect(tab.page.get_by_role("main")).not_to_contain_text("sing")
+    tab.check_layout("vetoed")
+    tab.press("Leave it to my twin")
+    expect(tab.record).to_contain_text("You have left this to your twin.")
+    tab.press("Close the room")
+    tab.press("Close it now")
+    expect(tab.record).to_contain_text("Nothing was decided.")
+    tab.check_layout("not-adopted")
+    tab.unfold("More")
+    tab.press("Follow with a poll")
+    expect(tab.page.get_by_role("radiogroup", name="The proposal: Karaoke on Friday")).to_be_visible()
+    expect(tab.page.get_by_role("button", name="Agree")).to_have_count(0)
+    tab.check_layout("followed")
+
+
+def test_the_organiser_steers_a_debate_without_a_proposal(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(moves=[Move(ask_people={"Gil": "Which cuisine have you not had for long?"})]))
+    fay, gil = client.create_group("page-steer", {"fay": {"a.md": "I love pizza."}, "gil": {}})
+    tab.open_as(fay, f"{server.url}/#/ask/page-steer")
+    tab.type("What shall we decide?", "Dinner: pizza or sushi?")
+    tab.press("Continue")
+    tab.press("Switch to a poll")
+    tab.expect_text("Everybody marks each option")
+    tab.press("Switch to a debate")
+    tab.check_layout("preview-debate")
+    tab.press("Ask the group")
+    expect(tab.record).to_contain_text("No proposal is ready yet.")
+    room = tab.last_segment
+    tab.check_layout("no-proposal")
+
+    tab.continue_as(gil, f"rooms/{room}")
+    tab.page.get_by_text("Answer in words").click()
+    tab.type("Your answer", "Anything Japanese.")
+    tab.page.get_by_role("checkbox", name="Tell the group").check()
+    tab.check_layout("private-question")
+    llm.play(Scenario(answers={"MediatorText": "no proposal"}))
+    tab.press("Propose now")
+    expect(tab.record).to_contain_text("The mediator could not write a proposal.")
+    tab.press("Send")
+    expect(tab.page.get_by_role("log")).to_contain_text("Anything Japanese.")
+    expect(tab.record.get_by_role("button", name="Try again")).to_be_visible()
+    tab.check_layout("failed")
+    tab.press("Hold a poll")
+    expect(tab.page.get_by_role("radiogroup", name="Sushi")).to_be_visible()
+
+    llm.reset()
+    tab.unfold("More")
+    tab.press("Switch to a debate")
+    expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+
+
+def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    notes = {"hedy": {"a.md": "I am allergic to peanuts."}, "ivo": {"a.md": "I hate picnics."}}
+    hedy, _ = client.create_group("page-plan", notes, opted_in=True)
+    text = "- Meet at the lake\n- Satay with peanuts"
+    room = client.api.submit_plan(project="page-plan", title="A picnic in June", text=text).room_id
+    tab.open_as(hedy, f"{server.url}/#/rooms/{room}")
+    expect(tab.record.get_by_role("list", name="Impossible lines")).to_contain_text("Satay with peanuts")
+    expect(tab.page.get_by_role("article", name="Ivo's twin")).to_contain_text("I object.")
+    expect(tab.page.get_by_role("button", name="Agree")).to_have_count(0)
+    tab.check_layout("plan")
+
+    client.api.revise_plan(room, title="Lunch in June", text=text.replace("Satay with peanuts", "Corn"))
+    expect(tab.record).to_contain_text("Corn")
+    tab.press("Put it to the people")
+    tab.press("Agree")
+    expect(tab.record).to_contain_text("You have agreed.")
+
+
+def test_a_newcomer_agrees_or_objects_from_the_link(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(moves=[Move("Pizza at Luigi's", "- We meet **at seven**.")]))
+    people = client.create_group("page-newcomer", {"hedy": {}, "ivo": {}})
+    terms = {"expected": 4, "admits_guests": True, "mode": "debate"}
+    room = client.decide("page-newcomer", "Dinner: pizza or sushi?", people, **terms)["room_id"]
+    link = client.api.create_link("page-newcomer", room=room).url
+    tab.page.set_viewport_size(PHONE)
+    tab.page.goto(link)
+    expect(tab.page.get_by_role("region", name="Proposal").get_by_role("strong")).to_have_text("at seven")
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+    tab.type("What is your name?", "Jorun")
+    tab.check_layout("link-proposal")
+    tab.tap("Agree")
+    expect(tab.record).to_contain_text("Agreed so far: Jorun.")
+
+    tab.page.evaluate("localStorage.clear(); sessionStorage.clear()")
+    tab.page.goto(link)
+    tab.press("Object")
+    tab.type("What should change?", "Is the oven fixed?")
+    tab.type("What is your name?", "Kasimir")
+    tab.check_layout("link-objection")
+    tab.press("Send my objection")
+    expect(tab.page.get_by_role("log")).to_contain_text("Is the oven fixed?")
 
 
 def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ilse, jon = people = client.create_group("page-own", {"ilse": {}, "jon": {}})
-    client.ask(ilse, "I love sushi, because it is light. I am allergic to peanuts.")
-    client.ask(jon, "I like pizza.")
+    client.ask(ilse, "I love sushi. I am allergic to peanuts.")
+    client.opt_in(ilse, "page-own")
     room = client.decide("page-own", "Dinner: sushi or pizza?", people, wait_for_people=True)["room_id"]
     tab.open_as(ilse, f"{server.url}/#/rooms/{room}")
     log = tab.page.get_by_role("log", name="Conversation")
     position, note = (tab.page.get_by_role("group", name=name) for name in ("Position", "Confidential note"))
     tab.unfold("More")
     tab.unfold("Your position and note")
-    expect(position).to_contain_text("sushi")
     expect(note).to_contain_text("peanut")
-    expect(log).to_contain_text("sushi")
+    expect(log).to_contain_text("I love sushi")
     tab.check_layout("own-position")
 
     tab.press("Correct my note")
@@ -36,134 +267,14 @@ def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, cli
     tab.press("Save")
     expect(note).to_contain_text("Nothing loud.")
 
-    tab.unfold("Why?")
-    markdown = tab.download("Download the record").read_text()
-    assert markdown.startswith("# Dinner\n\nDinner: sushi or pizza?")
-    assert "I love sushi" in markdown
-    assert "loud" not in markdown
     tab.press("Withdraw", position)
     expect(tab.page.get_by_role("dialog")).to_contain_text("sushi")
     tab.page.get_by_label("Keep these back").check()
-    tab.check_layout("keep-back")
     tab.press("Withdraw position")
-    expect(tab.page.get_by_role("dialog")).to_have_count(0)
-    assert not client.api.get_profile(ilse).group
-    expect(log).not_to_contain_text("sushi")
+    expect(log).not_to_contain_text("I love sushi")
+    wait_for(lambda: not client.api.get_profile(ilse).group, "the entry is kept back")
 
     tab.press("Reply", log.get_by_role("article").filter(has_text="far"))
     tab.type("Your comment", "Ten minutes.")
     tab.press("Post comment")
     expect(log.get_by_role("article").filter(has_text="Ten minutes.")).to_contain_text("Replying to Jon")
-
-    tab.unfold("Invite people")
-    tab.expect_text("The debate is held again")
-    tab.check_layout("guest-warning")
-    tab.press("Create a link")
-    expect(tab.page.get_by_label("Invitation link")).to_be_visible()
-    assert client.api.wait_for_room(room).config.proposal.admits_guests
-
-
-VIEWS = {
-    "Ana": "I want a selfie check for every new member. Fake profiles are why my friends left other apps.",
-    "Ben": "I am against a check at sign-up. In our last test, a third of new people gave up at that step.",
-}
-REPLY = "The check need not come at sign-up. What matters to me is that no unchecked account can write to anybody."
-DECISION = ["Anybody can sign up and browse at once.", "A selfie check is required before the first message."]
-TEXT = {
-    "proposal": [{"label": "Check before the first message"}],
-    "decision": DECISION,
-    "reasons": ["Ana wants no messages from unchecked accounts, and Ben wants sign-up to stay quick."],
-    "alternatives": ["A check at sign-up lost a third of new people in the last test."],
-    "next_steps": ["Suggested: Ben measures how many finish the check, by 30 June."],
-}
-
-
-class ScriptedDebate:
-    """Two twins disagree, and both accept the mediator's proposal, which waits for `may_mediate`."""
-
-    def __init__(self) -> None:
-        self.may_mediate = Event()
-
-    def __call__(self, request: Request) -> ChatReply:
-        if request.schema_name == "MediatorText":
-            self.may_mediate.wait(120)
-            return ChatReply(TEXT)
-        if request.schema_name not in ("Speech", "Judgements", "CheckedText"):
-            return ChatReply({})
-        data = json.loads(next(message["content"] for message in request.body["messages"] if message["role"] == "user"))
-        if request.schema_name == "Speech":
-            said = {"Ana": REPLY, "Ben": ""} if "debate" in data else VIEWS
-            return ChatReply({"text": said[data["person"]], "used": [1], "reserve": [2]})
-        judged = judge_all(data, weigh=self._weigh) if data.get("options") else {}
-        return ChatReply(judged | {"struck": []} if request.schema_name == "CheckedText" else judged)
-
-    @staticmethod
-    def _weigh(option: Any, evidence: Any) -> float:
-        if "first message" in str(option):
-            return 0.8
-        return 0.8 if ("No check" in str(option)) == ("speed" in str(evidence)) else -0.6
-
-
-def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path, tab: Tab) -> None:
-    with (
-        ModelEndpoint(script := ScriptedDebate()) as llm,
-        running_server(tmp_path, OPENAI_BASE_URL=llm.base_url, **NO_ENTITIES, **SINGLE_PROCESS) as server,
-        (client := ApiClient.at(server.url)).http,
-    ):
-        people = [client.create_person(name.lower(), name) for name in VIEWS]
-        client.create_project("app", *people)
-        for person, liked in zip(people, ("safety", "speed"), strict=True):
-            values = [{"type": "preference", "subject": subject, "score": 1} for subject in (liked, f"more {liked}")]
-            entries = [{"value": value, "audience": "group"} for value in values]
-            client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
-        issues = [{"name": "policy", "options": make_options("Check at sign-up", "No check")}]
-        terms = {"issues": issues, "wait_for_people": True, "admits_guests": True}
-        room = client.open_room("app", "How do we stop fake profiles?", people, **terms)
-        tab.open_as("ben", f"{server.url}/#/rooms/{room['room_id']}")
-        expect(tab.page.get_by_role("article", name="Ana's twin")).to_contain_text([VIEWS["Ana"], REPLY])
-        expect(tab.page.get_by_role("main")).not_to_contain_text(DECISION[0])
-        tab.check_layout("live")
-        tab.page.set_viewport_size(PHONE)
-        expect(tab.page.get_by_role("article").first).to_be_in_viewport(ratio=1)
-        expect(tab.page.get_by_role("status").get_by_text("The mediator is weighing")).to_be_in_viewport(ratio=1)
-
-        script.may_mediate.set()
-        expect(tab.record).to_contain_text("The twins propose")
-        expect(tab.record).to_contain_text(DECISION[1])
-        expect(tab.record.get_by_role("button", name="Agree")).to_be_in_viewport(ratio=1)
-        expect(tab.page.get_by_role("article")).to_have_count(3)
-        expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
-        tab.check_layout("proposal")
-        tab.unfold("Your answer")
-        expect(tab.page.get_by_role("radiogroup", name="proposal")).to_contain_text(" ".join(DECISION))
-        script.may_mediate.clear()
-        token = client.api.create_link("app", room=room["room_id"]).url.rpartition("/")[2]
-        assert not client.api.preview_invitation(token=token).is_debate_pending
-        client.api.post_room_message(room["room_id"], person="ana", text="Who pays for the check?")
-        tab.press("Ask the twins to debate again")
-        tab.expect_text("The twins will debate again.")
-        tab.expect_text("taking another look")
-        assert client.api.preview_invitation(token=token).is_debate_pending
-        tab.follow("Inbox")
-        expect(tab.page.get_by_role("group", name="Proposed")).to_contain_text("taking another look")
-        tab.check_layout("inbox-debating")
-
-        script.may_mediate.set()
-        assert client.api.wait_for_room(room["room_id"]).you.passes_left == 1
-        tab.follow("Read more or object")
-        tab.unfold("Your answer")
-        offered = client.api.preview_invitation(token=token).proposal
-        assert offered.wording.splitlines() == DECISION
-        tab.mark("proposal", "Yes")
-        with tab.page.expect_request("**/votes/ben") as vote:
-            tab.press("Send my answer")
-        assert vote.value.post_data_json["proposal_id"] == offered.id
-        expect(tab.page.get_by_role("row", name="The proposal")).to_contain_text("Leads 1 yes")
-        tab.press("Close the room")
-        tab.press("Close it now")
-        expect(tab.decision).to_have_text("Decided: Check before the first message.")
-        expect(tab.record.get_by_role("list", name="Decision").get_by_role("listitem")).to_have_text(DECISION)
-        expect(tab.page.get_by_role("row", name="Chosen")).to_contain_text(["The proposal"])
-        tab.expect_text("Written by the mediator")
-        tab.check_layout("mediated")
-        tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.

@@ -6,8 +6,8 @@ from pydantic import ValidationError
 from serving.api.markdown import MAX_CHARACTERS, MAX_TEXTS, MarkdownIn, MarkdownText, MarkdownToken, parse_batch
 
 
-def parse(text: str, *, is_inline: bool = False) -> list[MarkdownToken]:
-    [tokens] = parse_batch(MarkdownIn(texts=[MarkdownText(text=text, is_inline=is_inline)])).tokens
+def parse(text: str) -> list[MarkdownToken]:
+    [tokens] = parse_batch(MarkdownIn(texts=[MarkdownText(text=text)])).tokens
     return tokens
 
 
@@ -26,10 +26,6 @@ def outline(tokens: list[MarkdownToken]) -> str:
 )
 def test_markup_becomes_elements(text: str, expected: str) -> None:
     assert outline(parse(text)) == expected
-
-
-def test_an_inline_text_has_no_blocks() -> None:
-    assert outline(parse("1. May, *early*", is_inline=True)) == "1. May, em(early)"
 
 
 @pytest.mark.parametrize(
