@@ -206,9 +206,13 @@ class Panel:
             await self._cast_ballots(list(compress(self._people, are_outdated)))
 
     async def _is_outdated(self, person: str) -> bool:
-        """Return whether a twin's ballot may lack a limit. A twin that failed gets one try in each round."""
+        """Return whether a twin's ballot may lack a limit, or a fact that breaks one.
+
+        A twin is asked once in a round if it has failed, or if its LLM may have missed a comment, such as a new price.
+        """
         ballot = self._record.ballots.get(person)
-        if (ballot is None or ballot.llm_failure) and person not in self._record.asked:
+        may_have_missed = self._config.model and self._history.get_submissions(self._record).select(Message)
+        if person not in self._record.asked and (ballot is None or ballot.llm_failure or may_have_missed):
             return True
         if ballot is None:
             return False

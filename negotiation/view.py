@@ -417,8 +417,19 @@ class RoomView:
 
     @cached_property
     def _posted(self) -> dict[int, str]:
-        """The IDs of the posted messages, by stream version."""
-        return {message.version: message.content.id for message in self._history.conversation.messages}
+        """The IDs of the posted messages, by stream version.
+
+        A twin that repeats what stands posts nothing. Readers could otherwise tell whose profile has changed.
+        """
+        posted = {}
+        hidden_at: dict[str, int | None] = {}
+        for message in self._history.conversation.messages:
+            id = message.content.id
+            was_hidden = hidden_at.get(id, 0)
+            if was_hidden is not None and was_hidden < message.version:
+                posted[message.version] = id
+            hidden_at[id] = message.hidden_at
+        return posted
 
     @cached_property
     def _conversation(self) -> dict[str, PublicMessage]:

@@ -258,11 +258,6 @@ class ListIssue(BaseIssue):
     budget: float | None = None
     occasion: Interval | Recurrence | None = None
 
-    @property
-    def is_priced(self) -> bool:
-        """Whether it has candidates, and each of them states a price."""
-        return bool(self.candidates) and all(candidate.attributes.prices for candidate in self.candidates)
-
     def is_affordable(self, candidate: Candidate) -> bool:
         """Return whether the candidate alone keeps the budget."""
         return self.budget is None or (candidate.price or 0) <= self.budget

@@ -83,7 +83,6 @@ async def list_room_events() -> list[JournalEvent]:
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),
         room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
-        room.TextDrafted(text={"option": None, "lines": [{"section": "decision", "text": "No film."}]}),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),
         room.RoundStarted(number=2, input_version=9),

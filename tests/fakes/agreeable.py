@@ -36,9 +36,11 @@ class AgreeableScript:
             case "EntryShortlist":
                 return {"bearing": list(json.loads(prompt)["entries"])}
             case "MediatorText":
-                return {"proposal": [{"label": "The middle way"}], "decision": [DECISION]}
-            case "Judgements" | "CheckedText":
-                return {"judgements": _like_all(json.loads(prompt)), "struck": []}
+                return {"headline": "The middle way", "decision": DECISION}
+            case "CheckedProposal":
+                return {"rating": 4, "struck": []}
+            case "Judgements":
+                return {"judgements": _like_all(json.loads(prompt))}
             case _:
                 return _FIXED.get(schema, {})
 

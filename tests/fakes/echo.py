@@ -1,8 +1,7 @@
 """A scripted model that repeats every marked word of its prompt, in every job but extraction.
 
 Marked words start with "zqx". The mediator gives those that start with `QUIET` a line of their own, which every twin
-strikes, so they get no further than its draft. Twins adopt its proposal only if the question has the word "anything".
-After a failure, it proposes the same again only if the question has "insist".
+strikes, so they get no further than its draft. It repeats the others in its explanation.
 """
 
 import json
@@ -19,7 +18,7 @@ UNCITED = "trombones"  # No speech cites an entry with this word.
 PROSE = "echoing"
 """Is in all that it writes."""
 QUIET = "zqxquiet"
-PUBLISHED = ("Speech", "MediatorText", "InquiryReply", "ComparedViews", "PlanEdits")
+PUBLISHED = ("Speech", "OpenQuestions", "MediatorText", "InquiryReply", "ComparedViews")
 """The schemas of the answers that other people may read."""
 
 _VERBS = {
@@ -56,23 +55,23 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
         case "Speech":
             entries = _read_data(prompt)["entries"]
             used = [number for number, line in entries.items() if UNCITED not in line]
-            return {"text": text, "used": used, "reserve": list(entries)}
+            return {"text": text, "used": used}
         case "EntryShortlist":
             return {"bearing": list(_read_data(prompt)["entries"])}
         case "MediatorText":
-            return _mediate(_read_data(prompt), markers)
+            return _mediate(markers)
+        case "OpenQuestions":
+            return {"questions": []}
         case "Judgements":
             judged = judge_all(_read_data(prompt), weigh=lambda x, source: 0.8 if _names(source, x) else -0.4)
             return {"judgements": [judgement | {"reason": text} for judgement in judged["judgements"]]}
-        case "CheckedText":
-            return _check(_read_data(prompt), text)
+        case "CheckedProposal":
+            return _check(_read_data(prompt))
         case "InquiryReply":
             return {"cites": [1], "answer": text}
         case "ComparedViews":
             side = {"cites": list(_read_data(prompt)["statements"]), "view": text}
             return {"points": [{"subject": text, "sides": [side]}]}
-        case "PlanEdits":
-            return {"omissions": [{"sources": [1], "text": text}]}
         case _:
             return None
 
@@ -86,25 +85,15 @@ def _names(source: object, option: dict[str, Any]) -> bool:
     return f"love {option['text']}".lower() in str(source).lower()
 
 
-def _mediate(data: dict[str, Any], markers: Sequence[str]) -> dict[str, Any]:
-    text = " ".join([PROSE, *(marker for marker in markers if not marker.startswith(QUIET))])
-    return {
-        "proposal": [
-            {"issue": name, "label": f"Gruel {text}"}
-            for name in data["issues"]
-            if "insist" in data["question"] or "failed" not in data
-        ],
-        "headline": f"It is settled, {text}.",
-        "decision": [f"We share the cost, {text}."],
-        "reasons": [f"It is fair, {text}."],
-        "dissent": [marker for marker in markers if marker.startswith(QUIET)],
-    }
+def _mediate(markers: Sequence[str]) -> dict[str, Any]:
+    quiet = [marker for marker in markers if marker.startswith(QUIET)]
+    text = " ".join([PROSE, *(marker for marker in markers if marker not in quiet)])
+    explanation = "\n".join([f"It is fair, {text}.", *quiet])
+    return {"headline": "It is settled.", "decision": f"We share the cost, {PROSE}.", "explanation": explanation}
 
 
-def _check(data: dict[str, Any], text: str) -> dict[str, Any]:
-    judged = judge_all(data, weigh=lambda *_: 1 if "anything" in data["question"] else -0.6)
-    struck = [number for number, line in data["lines"].items() if QUIET in line]
-    return {"judgements": [judgement | {"reason": text} for judgement in judged["judgements"]], "struck": struck}
+def _check(data: dict[str, Any]) -> dict[str, Any]:
+    return {"rating": 4, "struck": [number for number, line in data["proposal"].items() if QUIET in line]}
 
 
 class EchoModel:

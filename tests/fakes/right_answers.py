@@ -39,13 +39,10 @@ _TASKS = [
     {"type": "task", "task": {"label": "paint the fence"}, "hours": 3, "people": ["ana", "cleo"]},
 ]
 _TEXT = {
-    "proposal": [{"label": "Museum"}],
     "headline": "The museum it is.",
-    "decision": ["We go to the museum."],
-    "reasons": ["It is fine for Ana, and Ben likes it."],
-    "red_lines": [
-        {"message": 1, "words": "I will not agree to the zoo.", "refuses": [{"label": "Zoo"}], "crossed": False}
-    ],
+    "decision": "We go to the museum.",
+    "explanation": "It is fine for Ana, and Ben likes it.",
+    "picks": ["Museum"],
 }
 _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my locker", "topic": "locker"}
 

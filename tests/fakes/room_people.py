@@ -46,16 +46,12 @@ class ScriptedTwin:
     mode: SpeakingMode = "speak_for_me"
     says: str = ""  # its position
     note: str = ""
-    replies: str = ""
-    strikes: str = ""  # every line with these words
-    rates_proposal: float = 2.5
     guesses: bool = False  # its scores are predictions
     unsure_of: frozenset[str] = frozenset()
     adds: Mapping[str, str] = field(default_factory=dict[str, str])  # a candidate by issue, proposed in a deadlock
-    fails_in: frozenset[str] = frozenset()  # position, reply, days, ballot, check
+    fails_in: frozenset[str] = frozenset()  # position, reply, days, ballot, digest
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
-    received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
         await self._enter("position")
@@ -66,26 +62,32 @@ class ScriptedTwin:
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         await self._enter("reply")
-        self.received.append(tuple(message.text for message in proposal.messages))
-        return self._say(self.replies, {name: make_candidates(id) for name, id in self.adds.items()})
+        return self._say("", {name: make_candidates(id) for name, id in self.adds.items()})
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         await self._enter("days")
         return {name: tuple(candidates) for name, candidates in self.proposes.items()}
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        await self._enter("check" if lines else "ballot")
-        mediated = proposal.mediated
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        await self._enter("ballot")
         return Ballot(
             person=self.person,
             importing=self.importing,
+            limits_version=self._digest,
             ratings=tuple(
                 IssueRatings(issue=issue.name, ratings=tuple(self._rating(x.id, [x]) for x in issue.candidates))
                 for issue in proposal.issues
             ),
-            mediated=mediated and Rating(option=mediated.id, score=self.rates_proposal, confidence=0.9),
-            struck_lines=tuple(n for n, line in enumerate(lines, 1) if self.strikes and self.strikes in line),
         )
+
+    async def digest_limits(self) -> str:
+        if "digest" in self.fails_in:
+            raise VoteError("the twin is not there")
+        return self._digest
+
+    @property
+    def _digest(self) -> str:
+        return repr((sorted(self.rules_out), sorted(self.unchecked)))
 
     def _say(self, text: str, proposed: Mapping[str, tuple[Candidate, ...]]) -> Message | None:
         if not (text or proposed):

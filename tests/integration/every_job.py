@@ -4,8 +4,6 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from negotiation.mediator_llm import MEDIATE
-
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
@@ -17,13 +15,14 @@ from actors.consolidation.lines import list_lines
 from actors.matching.job import MATCH
 from actors.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
-from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT, REPLY_PROMPT
+from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT
 from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
-from actors.speaking import WRITE_POSITION, WRITE_REPLY
+from actors.speaking import WRITE_POSITION, WRITE_TURN
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
+from negotiation.debate.mediator_llm import ASK_TWINS, PROPOSE, READ_FACTS
 from negotiation.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
@@ -32,13 +31,14 @@ from parley.ports import ChatModel
 from parley.profile.matching import MatchRequest
 from parley.records import Evidence
 from parley.rooms.debate import MEDIATOR, Message, Source
+from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, MEDIATE, ANSWER)
+TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ASK_TWINS, PROPOSE, READ_FACTS, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -90,7 +90,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
         SUMMARISE: ([TurnSentence(id="1", at=now, text=said)], name),
         WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
-        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
+        WRITE_TURN: (TURN_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
         ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=said)]),
         ANSWER_PRIVATELY: ({"question": "Dinner?", "asked": [asked.text]}, profile.current),
         WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=said)]),

@@ -13,15 +13,12 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.journal import RoomJournal
-from negotiation.mediator import Briefing
 from negotiation.room import Room
 from parley.clock import FixedClock
-from parley.events.room import TextDrafted
 from parley.journal import NewEvent, StoredEvent
 from parley.records import Fence
 from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import DraftRecord, Line
 from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
 
@@ -42,17 +39,11 @@ def people() -> list[ScriptedTwin]:
     ]
 
 
-async def explain(briefing: Briefing) -> DraftRecord:
-    return DraftRecord(option=briefing.leader, lines=(Line(section="decision", text="We see them."),))
-
-
 def build_room(
     room: str, participants: Sequence[ScriptedTwin], journal: PostgresJournal, postgres: Postgres, owner: str
 ) -> Room:
     room_journal = RoomJournal(room, journal, PostgresLeases(postgres), FixedClock(OPENED_AT), owner)
-    return Room(
-        make_room_config(room), {person.person: person for person in participants}, room_journal, mediator=explain
-    )
+    return Room(make_room_config(room), {person.person: person for person in participants}, room_journal)
 
 
 def die() -> None:
@@ -63,17 +54,14 @@ class KillingJournal(PostgresJournal):
     """The journal itself; with the event named, the process ends before it can go on."""
 
     fatal_step = ""
-    _prefix = ""
 
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:
         written = await super().append(events, transaction_id, fence=fence)
         for new in events:
-            if self.fatal_step in (describe_step(new.event), self._prefix + describe_step(new.event)):
+            if self.fatal_step == describe_step(new.event):
                 die()
-            if isinstance(new.event, TextDrafted):
-                self._prefix = "second "
         return written
 
 
@@ -81,7 +69,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

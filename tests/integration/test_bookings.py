@@ -1,7 +1,6 @@
 """Postgres refuses a booking that its twin could not have checked, and the room then counts again."""
 
 import asyncio
-from collections.abc import Sequence
 from typing import override
 from uuid import uuid4
 
@@ -67,7 +66,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:

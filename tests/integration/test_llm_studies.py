@@ -23,9 +23,7 @@ def answer(request: Request) -> ChatReply:
     schema = find_schema_name(request.body)
     data = json.loads(request.body["messages"][-1]["content"])
     if schema == "Speech":
-        return ChatReply({"text": "I have a view.", "used": [1], "reserve": list(data["entries"])[1:]})
-    if schema == "MediatorText":
-        return ChatReply({"decision": ["We take what leads."]})
+        return ChatReply({"text": "I have a view.", "used": [1]})
     options = data.get("options", {})
     cited = list(data.get("evidence", {}))[:1]
     judgements = [

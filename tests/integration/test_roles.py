@@ -24,7 +24,6 @@ from parley.errors import RequestError
 from parley.identity import room_address
 from parley.journal import StoredEvent
 from parley.people import Person
-from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
 from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, revoke_link
 from serving.api.messages import (
@@ -228,14 +227,13 @@ async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: 
             await withdraw_room_message(services, act_as(services, caller), where, first.id)
     with pytest.raises(RequestError, match="participants"):
         await request_pass(services, act_as(services, "member"), id)
-    for caller in ("guest", "guest", "opener"):
-        await request_pass(services, act_as(services, caller), id)
-    requests = (await load_history(id, services)).get_submissions().select(PassRequested)
-    assert [request.person for request in requests] == ["guest", None]
-    assert len((await load_history(id, services)).debate.list_messages()) == 1
+    for caller in ("guest", "opener"):
+        with pytest.raises(RequestError, match="A poll has no"):
+            await request_pass(services, act_as(services, caller), id)
+    assert len((await load_history(id, services)).conversation.list_messages()) == 1
     await leave_project(services, guest, CLUB, "guest")
     await withdraw_room_message(services, guest, id, first.id)
-    assert not (await load_history(id, services)).debate.list_messages()
+    assert not (await load_history(id, services)).conversation.list_messages()
 
 
 async def test_losing_access_ends_streams_and_waits(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -15,13 +15,9 @@ from tests.integration.room_process import PEOPLE, build_room, people, run
 
 KILL_POINTS = [
     "opened",
-    "pass",
     "position of ana",
     "asking:cara",
     "ballot of ben",
-    "draft",
-    "second ballot of cara",
-    "text",
     "pool",
     "result",
 ]
@@ -61,7 +57,7 @@ async def test_killed_room_resumes_to_same_result(
     assert after[: len(before)] == before
     assert sorted(after) == sorted(describe_step(stored.event) for stored in await journal.read("room/undisturbed"))
     for person in participants:
-        assert sum(map(person.asked.count, ("ballot", "check"))) == 2 - before.count(f"ballot of {person.person}")
+        assert person.asked.count("ballot") == 1 - before.count(f"ballot of {person.person}")
 
 
 async def test_decided_room_is_released_and_remembered_once(

@@ -242,4 +242,4 @@ class TwinWorld:
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
         self.set_log(derive_entries(events))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
-        return [message.text for message in RoomHistory(events).debate.list_messages()]
+        return [message.text for message in RoomHistory(events).conversation.list_messages()]

@@ -61,16 +61,15 @@ def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
 
 
 @pytest.mark.parametrize(
-    ("is_own", "agreed", "words"),
+    ("is_own", "words"),
     [
-        (True, (), "Ana voted for The sea"),
-        (True, ("o1",), "Ana agreed to The sea"),
-        (False, (), "Ana answered in part"),
+        (True, "Ana voted for The sea"),
+        (False, "Ana answered in part"),
     ],
 )
-def test_a_persons_input_is_told_from_their_twins(is_own: bool, agreed: tuple[str, ...], words: str) -> None:
+def test_a_persons_input_is_told_from_their_twins(is_own: bool, words: str) -> None:
     rating = Rating(option="o1", score=5, confidence=1, is_own=is_own)
-    counted = BallotCounted(ballot=CountedBallot(person="ana", ratings=(rating,), own=True, agreed=agreed))
+    counted = BallotCounted(ballot=CountedBallot(person="ana", ratings=(rating,), own=True))
     voted, _ = list_votes(make_room_stream(OPENING, PoolBuilt(pool=Pool(options=(SEA,))), counted))
     assert voted.text.startswith(words)
 

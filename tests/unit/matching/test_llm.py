@@ -322,14 +322,12 @@ async def test_the_ability_check_passes_only_right_answers() -> None:
         ("dinner", "Rice", {"facts": ["with peanuts"]}, "violated"),
         ("dinner", "Rice", {"facts": ["Peanuts are banned there."]}, "met"),
         ("dinner", "Peanuts are banned", {"attributes": {"categories": ["other"]}}, "met"),
-        ("dinner", "Rice, peanuts left behind", {"is_mediated": True}, "met"),
         ("dinner", WORDY, {}, "violated"),
         ("Choice", WORDY, FOOD, "violated"),
-        ("Choice", WORDY, FOOD | {"is_mediated": True}, "violated"),
         ("dinner", WORDY, {"attributes": {"categories": ["other"]}}, "met"),
         ("dinner", "Priya's treasured heirloom rice, simmered patiently; no peanuts are served", FOOD, "met"),
         ("dinner", "Priya's treasured heirloom peanut-free rice, simmered patiently overnight", FOOD, "met"),
-        ("dinner", "Rice without any peanuts", FOOD | {"is_mediated": True}, "met"),
+        ("dinner", "Rice without any peanuts", FOOD, "met"),
     ],
 )
 async def test_the_tables_read_a_dishs_name_and_ingredients(

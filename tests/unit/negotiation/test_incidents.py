@@ -75,7 +75,7 @@ async def run_with_incidents(
 @settings(max_examples=60, deadline=None, derandomize=True)
 @example(  # a twin votes although its position failed
     (ScriptedTwin("ana", fails_in=frozenset({"position"})), ScriptedTwin("ben"), ScriptedTwin("cara")),
-    {"mode": "deliberate"},
+    {},
     {},
     "choice",
 )

@@ -8,7 +8,6 @@ from datetime import timedelta
 from typing import Any, cast
 
 import pytest
-from negotiation.mediator_llm import build_mediator
 
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
@@ -53,17 +52,14 @@ class Scene(Group):
             await asyncio.Event().wait()
         if self.error and self.fails_on in messages[-1].content:
             raise self.error
-        if "members" in json.loads(messages[-1].content):
-            return json.dumps({"decision": ["We order it tonight."]})
         return json.dumps(
             judge_all(json.loads(messages[-1].content), weigh=lambda x, _: 1 if "sushi" in str(x) else -0.2)
         )
 
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
-        mediator = build_mediator(cast(Any, self))
         is_up = self.error is not OUTAGE
         config = config.replace(model="scripted")
-        return await super().run(config, mediator=mediator, is_llm_available=lambda: asyncio.sleep(0, is_up))
+        return await super().run(config, is_llm_available=lambda: asyncio.sleep(0, is_up))
 
     async def wait(self, room: str, **time: float) -> Result:
         self.world.clock.advance(timedelta(**time))
@@ -145,7 +141,6 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
     [
         "Which name: Apollo or Zephyr?",
         "Should we rename the team?",
-        "What should we call the team?",
         "Pick two of: chess, poker, darts",
         "Who does what: slides, budget, minutes?",
         "Shall we meet on Monday or Tuesday?",

@@ -113,12 +113,12 @@ async def test_answer_fills_open_issue(question: str, answer: str, winner: str) 
     assert result.winner.label == winner
 
 
-@pytest.mark.parametrize(("mode", "listed"), [("poll", "abc"), ("deliberate", "abc"), ("deliberate", "")])
+@pytest.mark.parametrize("listed", ["abc", ""])
 @pytest.mark.parametrize("is_removed", [False, True])
-async def test_a_former_members_veto_stays(mode: str, listed: str, is_removed: bool) -> None:
+async def test_a_former_members_veto_stays(listed: str, is_removed: bool) -> None:
     ana = ScriptedTwin("ana", {"a": 5, "b": 3, "c": 4}, proposes={"film": make_candidates("a", "c")})
     ben = ScriptedTwin("ben", {"b": 5, "c": 0}, frozenset("a"), proposes={"film": make_candidates("b")})
-    harness = make_harness([ana, ben], options=listed, mode=mode)
+    harness = make_harness([ana, ben], options=listed)
     first = await harness.room(ana, ben).run()
     assert first.winner
     assert first.winner.label == "b"

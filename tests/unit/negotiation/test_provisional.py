@@ -166,7 +166,7 @@ async def test_a_crash_at_any_event_gives_the_same_provisional_result() -> None:
             await Room(harness.config, {person.person: person for person in people}, room_journal).run()
             break
         assert await harness.room(*people, owner="second").run() == expected
-    assert lives == 7  # opening, start of the pass, positions, ballots, its end, count, result
+    assert lives == 5  # opening, positions, ballots, count, result
 
 
 async def test_a_provisional_result_is_readable_after_its_person_is_erased() -> None:

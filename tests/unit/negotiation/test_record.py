@@ -1,17 +1,16 @@
-"""The record, as code writes it and as it passes on the mediator's lines."""
+"""The record, as code writes it."""
 
 from uuid import uuid4
 
 import pytest
 from markdown_it import MarkdownIt
 
-from negotiation.commands import CastVote
 from negotiation.reader import Reader
 from negotiation.records import build_record, format_markdown
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
-from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
+from tests.unit.negotiation.outing import Outing
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 
@@ -50,13 +49,11 @@ async def test_positions_say_who_likes_what_and_are_never_votes() -> None:
     text = format_markdown(record)
     assert list_lines(record, "reasons") == ["Bowling: Ana likes it.", "It is the best-liked option."]
     assert list_lines(record, "alternatives") == ["Karaoke: Cem likes it; Ana dislikes it."]
-    assert record.headline.startswith("This crosses Cem's red line. ")
     assert list_lines(record, "dissent") == ["Bowling: Cem dislikes it."]
     assert "voted" not in text
     assert record.count == "AI twins stood in for all 4 participants, who have not answered in person."
     outside = await read(poll, "outsider")
     assert "likes it" not in format_markdown(outside)
-    assert outside.headline.startswith("This crosses a participant's")
 
 
 async def debate(*options: str, **diaries: str) -> Poll:
@@ -88,9 +85,9 @@ async def test_a_vote_replaces_what_its_twin_said() -> None:
     assert list_lines(record, "dissent") == ["Cem voted against sushi."]
 
 
-@pytest.mark.parametrize("terms", [{"secret": True}, {"mode": "poll"}])
+@pytest.mark.parametrize("terms", [{"secret": True}, {}])
 async def test_sealed_ballots_are_not_shown(terms: dict[str, object]) -> None:
-    group = await gather(*DIARIES)
+    group = await gather(*(DIARIES if terms else ()))  # In a public poll, the twins that speak are quoted.
     poll = Poll(group, await group.decide("bowling", "karaoke", **terms))
     record = await read(poll, "cem")
     assert record == await read(poll, "ana")
@@ -137,31 +134,6 @@ async def test_nobody_can_write_markup() -> None:
     assert "<h2>Decision" not in html
     assert "All agreed" in html
     assert not any(tag in html for tag in ("<img", "<a ", "<code", "<em"))
-
-
-async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() -> None:
-    room = Outing(EXPLANATION, rules={"options_closed": True})
-    room.ana.unchecked = frozenset({"lake", "hill"})
-    record = await decide(room)
-    assert (record.written_by, record.headline) == ("mediator", "Provisional: lake.")
-    assert {section.name: list(section.lines) for section in record.sections} == EXPLANATION | {
-        "open_points": ["It may conflict with somebody's hard limit, which they have yet to confirm."]
-    }
-
-
-async def test_the_details_begin_with_the_count_and_set_the_open_points_apart() -> None:
-    text = EXPLANATION | {"open_points": ["It may rain.", "Who drives?"]}
-    record = await decide(Outing(text, rules={"options_closed": True}))
-    assert record.list_details()[0] == record.count
-    assert record.list_details()[-1] == "Open points: It may rain. Who drives?"
-
-
-async def test_the_record_says_whose_vote_moved_the_result_away_from_the_proposal() -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    await room.run()
-    await room.run(CastVote("ana", proposal="no").parse(await room.history()).submission)
-    record = build_record(await room.history(), Reader("ben", insider=True))
-    assert list_lines(record, "alternatives") == ["Ana voted against the mediator's proposal: Lido."]
 
 
 async def test_an_absent_twin_is_not_worded_as_a_fact_about_its_person() -> None:

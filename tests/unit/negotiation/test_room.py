@@ -22,10 +22,8 @@ async def test_phases_run_in_order() -> None:
     assert get_winner(await harness.room(*make_voters()).run()) == "a"
     assert await harness.steps() == [
         "opened",
-        "pass",
         *(f"position of {person}" for person in PEOPLE),
         *(f"ballot of {person}" for person in PEOPLE),
-        "text",
         "pool",
         *(f"counted of {person}" for person in PEOPLE),
         "result",

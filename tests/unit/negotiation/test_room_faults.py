@@ -86,7 +86,7 @@ async def test_new_owner_fences_old_owner() -> None:
 async def test_resume_rejects_different_config() -> None:
     harness = RoomHarness(films())
     with pytest.raises(SimulatedCrash):
-        await make_crashing_room(harness, lives=5, after=True).run()
+        await make_crashing_room(harness, lives=2, after=True).run()
     harness.config = make_config(PEOPLE, {"issues": FILMS, "rule": "approval"})
     with pytest.raises(RequestError, match="different configuration") as refused:
         await harness.room(*make_voters()).run()

@@ -7,17 +7,14 @@ from unittest.mock import patch
 import pytest
 
 from actors.learning import ChoiceLearner
-from negotiation.commands import AcceptBallot, CastVote, TakeSeat
+from negotiation.commands import CastVote, TakeSeat
 from negotiation.rooms import Rooms
 from negotiation.seats import ApprovalNeeded, NotSeated
-from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.rooms.submissions import Agreed, CloseRequested, ContextChanged, Joined
-from tests.fakes.room_people import ScriptedTwin
-from tests.unit.negotiation.outing import PROPOSAL, Outing
 from tests.unit.privacy.group import Group
 
 DAYS = {
@@ -72,38 +69,10 @@ async def test_a_newcomers_vote_is_learned_without_a_prediction(group: Group, ro
     assert choice.event.decision.best.expected is None
 
 
-async def test_a_newcomer_agrees_as_they_take_their_seat(group: Group, rooms: Rooms, room: str) -> None:
-    leader = (await rooms.view(room)).own.find_unanswered_leader()
-    command = TakeSeat(Joined(person="dev", name="Dev"), vote=Agreed(person="dev", option=leader.result_id))
-    first = await rooms.submit(room, command)
-    assert await rooms.submit(room, command) == first
-
-    await group.submit(room)
-    assert (await group.read(room, "dev")).you.response == "agreed"
-    assert [choice.event.decision.best.label for choice in await list_choices(group, "dev")] == ["Pizza"]
-
-
-async def test_an_outdated_agreement_takes_no_seat(rooms: Rooms, room: str) -> None:
-    with pytest.raises(RequestError, match="Something else leads"):
-        await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), vote=Agreed(person="dev", option="old")))
+async def test_a_refused_agreement_takes_no_seat(rooms: Rooms, room: str) -> None:
+    with pytest.raises(RequestError, match="A poll has no proposal"):
+        await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), vote=Agreed(person="dev", proposal="old")))
     assert "dev" not in (await rooms.view(room)).config.proposal.participants
-
-
-async def test_the_mediators_proposal_still_leads_after_newcomers_with_empty_twins_agree() -> None:
-    outing = Outing(PROPOSAL, wait_for_people=True, expected=9)
-    lido = (await outing.run()).winner
-    for person in ("dev", "eva", "finn", "gus"):
-        outing.twins.append(ScriptedTwin(person))
-        result = await outing.run(Joined(person=person, name=person), Agreed(person=person, option=lido.result_id))
-    assert result.winner == lido
-    assert result.turnout.answered == 4
-
-
-@pytest.mark.parametrize("terms", [{"mode": "poll"}, {"secret": True}, {"issues": [DAYS]}])
-async def test_a_newcomer_to_a_poll_or_a_choice_of_times_is_shown_no_leader(terms: dict[str, object]) -> None:
-    outing = Outing(wait_for_people=True, **terms)
-    assert (await outing.run()).winner
-    assert RoomView(await outing.events()).own.find_unanswered_leader() is None
 
 
 async def test_a_retry_adds_nothing_but_a_return_to_an_earlier_vote_does(group: Group, rooms: Rooms, room: str) -> None:
@@ -174,11 +143,3 @@ async def test_news_reaches_the_rooms_that_are_still_open(group: Group, rooms: R
 
     stored = await rooms.submit_to_all([closing, "deleted", room], ContextChanged(), close_and_commit)
     assert [event.stream for event in stored] == [room_address(room)]
-
-
-async def test_a_ballot_from_before_a_proposal_cannot_be_accepted() -> None:
-    outing = Outing(PROPOSAL, wait_for_people=True)
-    await outing.run()
-
-    with pytest.raises(RequestError, match="new proposal"):
-        AcceptBallot("ana", proposal_id="").read(await outing.history())

@@ -8,7 +8,7 @@ import pytest
 from actors.rating.workload import list_exceeded
 from negotiation.config import RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.planning import plan_split, plan_tasks
+from negotiation.options.tasks.planning import plan_tasks
 from negotiation.options.tasks.program import Program, Solution
 from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
@@ -209,13 +209,6 @@ async def test_a_stopped_search_does_not_say_that_nothing_fits(monkeypatch: pyte
     monkeypatch.setattr(Program, "solve", lambda self, *_: solve(self, seconds=0))
     state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 3, after=["a"]))
     assert "There may still be one" in format_markdown(state.record)
-
-
-@pytest.mark.parametrize("period", [None, TWO_WEEKS])
-def test_the_mediator_cannot_break_a_rule(period: Period | None) -> None:
-    proposal = configure(task("a", 1), task("b", 1, not_same_person=["a"]), period=period).proposal
-    both_for_ana = make_option(task.choose(task.candidates[0]) for task in proposal.tasks)
-    assert plan_split(Opinions(proposal, {}), both_for_ana.choices) is None
 
 
 @pytest.mark.parametrize("owners", [(0, 1), (1, 0)])

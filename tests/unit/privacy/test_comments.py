@@ -11,11 +11,9 @@ import pytest
 from ingestion.events.chunking import find_pasted
 from ingestion.extraction.job import build_extractor
 from negotiation.commands import CastVote, PostComment
-from negotiation.comments import COMMENT_PAUSE, find_next_pass
 from negotiation.messages import write_comment, write_hiding, write_withdrawal
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict
 from negotiation.rooms import Rooms
-from parley.clock import FixedClock
 from parley.errors import LlmUnavailable
 from parley.events.base import ByteRange
 from parley.events.twin import WordsPosted
@@ -24,9 +22,8 @@ from parley.journal import select_events
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author
 from parley.rooms.debate import Message
-from parley.rooms.submissions import CloseRequested, PassRequested, Reopened
+from parley.rooms.submissions import Reopened
 from tests.unit.actors.world import PROJECT
-from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 from tests.unit.privacy.group import Group, list_ruled_out
 from tests.unit.privacy.posts import post
 
@@ -76,14 +73,10 @@ async def comment(group: Group, room: str, text: str, person: str = "ana", repli
     return message
 
 
-async def wait(group: Group, room: str, time: timedelta = 2 * COMMENT_PAUSE) -> None:
+async def wait(group: Group, room: str, time: timedelta = timedelta(minutes=1)) -> None:
     """Let time pass, and start the room from its journal, as its alarm does."""
     group.world.clock.advance(time)
     await group.submit(room)
-
-
-async def count_passes(group: Group, room: str) -> int:
-    return len((await group.get_history(room)).debate.passes)
 
 
 async def list_quotes(group: Group) -> list[str]:
@@ -95,7 +88,7 @@ async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | 
     return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
 
 
-@pytest.mark.parametrize("terms", [{}, {"mode": "poll"}, {"admits_guests": True}])
+@pytest.mark.parametrize("terms", [{}, {"admits_guests": True}])
 async def test_an_allergy_in_a_comment_vetoes_at_once(group: Group, terms: dict[str, Any]) -> None:
     room = await open_room(group, **terms)
     await comment(group, room, ALLERGY)
@@ -112,12 +105,11 @@ async def test_only_its_author_can_make_their_twin_forget_a_comment(group: Group
     assert await list_quotes(group) == []
 
 
-async def test_a_withdrawn_comment_leaves_no_veto_and_no_pass(group: Group) -> None:
+async def test_a_withdrawn_comment_leaves_no_veto(group: Group) -> None:
     room = await open_room(group)
     said = await comment(group, room, ALLERGY)
     await group.submit(room, write_withdrawal(await group.get_history(room), said.id, "ana"))
     assert list_ruled_out(await group.read(room, "ben")) == []
-    assert find_next_pass(await group.get_history(room)) is None
 
 
 async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
@@ -125,7 +117,7 @@ async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group
     other = await open_room(group)
     twin = group.twins["ana"]
     assert list_ruled_out(await group.read(other, "ben")) == [STEW]
-    assert "peanut" in (await group.read(other, "ana")).you.debate.note
+    assert "peanut" in str((await group.get_history(other)).conversation.get_note("ana"))
     assert "zqxcrust" not in await group.read_everything(other, "ben")
     assert "zqxcrust" not in str(await twin.brief(PROJECT, "pizza"))
     assert not (await twin.editor.load_policy("elsewhere")).list_entries("mediator")
@@ -168,91 +160,9 @@ async def test_a_post_is_read_without_what_a_comment_taught(group: Group) -> Non
     assert "zqxcrust" not in model.prompt
 
 
-async def test_comments_share_one_pass_after_the_last_of_them(group: Group) -> None:
-    room = await open_room(group)
-    for text in ("I love pizza.", "I like olives."):
-        await comment(group, room, text)
-        await wait(group, room, 0.75 * COMMENT_PAUSE)
-    assert await count_passes(group, room) == 1
-
-    await wait(group, room)
-    await wait(group, room)
-    assert await count_passes(group, room) == 2
-
-
-async def test_a_requested_pass_takes_the_place_of_the_scheduled_one(group: Group) -> None:
-    room = await open_room(group)
-    await comment(group, room, "I love pizza.")
-    await group.submit(room, PassRequested(person="ben"))
-    await wait(group, room)
-    assert await count_passes(group, room) == 2
-
-
-async def test_comments_start_no_fourth_pass(group: Group) -> None:
-    room = await open_room(group)
-    for food in ("olives", "figs", "rice"):
-        await comment(group, room, f"I like {food}.")
-        await wait(group, room)
-    assert await count_passes(group, room) == 3
-    assert find_next_pass(await group.get_history(room)) is None
-
-
-async def debate_new_price(*answers: dict[str, Any], strikes: str = "") -> Outing:
-    """Let the lido lead at £380, comment, and have the mediator give these answers after the pause."""
-    room = Outing(propose_lido(380), *answers, wait_for_people=True, expected=4)
-    room.cara.strikes = strikes
-    assert "£380" in (await room.run()).winner.wording
-
-    await room.submit(Message(id="price", person="ben", text="It's now £620 each."))
-    await room.run()
-    room.clock = FixedClock(room.clock.now() + 2 * COMMENT_PAUSE)
-    await room.run()
-    return room
-
-
-def propose_lido(price: int) -> dict[str, Any]:
-    lido = {"label": "Lido", "price": price, "currency": "GBP", "per": "person"}
-    return PROPOSAL | {"proposal": [lido], "decision": [f"We go to the lido, for £{price} each."]}
-
-
-async def test_a_new_price_replaces_the_proposal() -> None:
-    room = await debate_new_price(propose_lido(620))
-    assert "£620" in (await room.run()).winner.wording
-    assert "£380" not in await room.record()
-
-
-async def test_the_old_price_is_no_fallback_if_the_new_one_fails() -> None:
-    room = await debate_new_price(propose_lido(620), propose_lido(620), strikes="£620")
-    assert (await room.run()).winner.label == "lake"
-    assert "£380" not in await room.record()
-
-
-async def test_a_proposal_stays_if_the_mediator_sees_no_reason_to_change_it() -> None:
-    room = await debate_new_price(EXPLANATION)
-    assert len(room.read) == 2
-    assert (await room.run()).winner.label == "Lido"
-
-
 async def vote_for_pizza(group: Group, room: str) -> None:
     for person in ("ben", "ana"):
         await group.vote(room, person, option="pizza")
-
-
-async def test_a_room_with_all_its_answers_waits_for_the_scheduled_pass(group: Group) -> None:
-    room = await open_room(group)
-    await comment(group, room, "I love pizza.")
-    await vote_for_pizza(group, room)
-    assert (await group.get_history(room)).status == "open"
-
-    await wait(group, room)
-    assert (await group.get_history(room)).closed_by == "answered"
-
-
-async def test_the_organiser_need_not_wait_for_it(group: Group) -> None:
-    room = await open_room(group)
-    await comment(group, room, "I love pizza.")
-    await group.submit(room, CloseRequested())
-    assert (await group.get_history(room)).closed_by == "organiser"
 
 
 @pytest.mark.parametrize("is_reason", [False, True])

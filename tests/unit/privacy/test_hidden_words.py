@@ -1,4 +1,4 @@
-"""What a debate hides is gone from every read of the room, and what is confidential is in none."""
+"""What a conversation hides is gone from every read of the room, and what is confidential is in none."""
 
 import pytest
 from pydantic_core import to_json
@@ -6,10 +6,10 @@ from pydantic_core import to_json
 from negotiation.ballots import build_ballot_paper
 from negotiation.reader import Reader
 from negotiation.view import RoomView
-from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
+from parley.rooms.debate import Withdrawal
+from parley.rooms.submissions import GuestsAdmitted, ProfileChanged, RoomCancelled
 from tests.fakes.room_people import issue, make_candidates, view_openly
-from tests.unit.negotiation.outing import PROPOSAL, Outing
+from tests.unit.negotiation.outing import Outing
 
 BEN = Reader("ben", insider=True)
 GUEST = Reader("zoe", insider=True, is_guest=True)
@@ -26,11 +26,14 @@ async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
 
 
 @pytest.mark.parametrize("cancelled", [False, True])
-async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recount(cancelled: bool) -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    words = "swim drive lido shade agree"
-    assert (await room.run()).winner.label == "Lido"
+async def test_a_withdrawal_hides_a_leading_idea_before_and_after_the_recount(cancelled: bool) -> None:
+    room = Outing(issues=[issue("place")], wait_for_people=True)
+    room.ana.proposes = {"place": make_candidates("lido")}
+    room.ana.likes = room.ben.likes = {"lido": 5}
+    words = "swim lido agree"
+    assert (await room.run()).winner.label == "lido"
     assert await find_words(room, words) == words
+
     await room.submit(FORGETTING)
     assert await find_words(room, words) == "agree"
     state = view_openly(await room.events(), "ben").build_state()
@@ -39,20 +42,11 @@ async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recoun
         "Ana's twin: (withdrawn)",
         f"Cara's twin: {room.cara.says}",
     ]
+
     room.ana.says = ""
-    room.ben.replies = ""
-    room.answers = [{"decision": ["The lake."]}]
+    room.ana.proposes = {}
     await room.run(*([RoomCancelled()] if cancelled else []))
     assert await find_words(room, words) == "agree"
-
-
-async def test_an_adopted_decision_keeps_its_wording_and_loses_its_reasons() -> None:
-    room = Outing(PROPOSAL)
-    await room.run()
-    await room.run(FORGETTING)
-    record = view_openly(await room.events()).build_record()
-    assert (record.written_by, record.sections[0].lines) == ("code", ("We go to the lido.",))
-    assert not await find_words(room, "swim drive shade")
 
 
 async def test_a_twins_idea_disappears_unless_the_room_chose_it() -> None:
@@ -66,54 +60,49 @@ async def test_a_twins_idea_disappears_unless_the_room_chose_it() -> None:
     assert view_openly(await room.events()).build_state().winner == "lake"
 
 
-async def test_a_corrected_position_leaves_no_earlier_version() -> None:
+async def test_a_new_position_leaves_no_earlier_version() -> None:
     room = Outing(wait_for_people=True)
     await room.run()
-    await room.run(Message(kind="position", id="own", person="ana", text="I would rather paddle."))
+    room.ana.says = "I would rather paddle."
+    await room.run(ProfileChanged(person="ana"))
     assert await find_words(room, "swim paddle") == "paddle"
 
 
-async def test_a_note_is_only_for_its_person() -> None:
-    room = Outing(PROPOSAL)
+async def test_a_note_reaches_nobody_else() -> None:
+    room = Outing()
     room.ana.note = "No ferries."
     await room.run()
-    own = view_openly(await room.events(), "ana").build_state().you.debate
-    assert (own.position.text, own.note) == (room.ana.says, "No ferries.")
+    assert (await room.history()).conversation.get_note("ana")[0].text == "No ferries."
     assert not await find_words(room, "ferries")
 
 
 async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:
-    room = Outing(PROPOSAL, wait_for_people=True)
-    words = "swim drive shade"
+    room = Outing(wait_for_people=True)
+    words = "swim"
     await room.run()
     assert await find_words(room, words) == words
     assert not await find_words(room, words, GUEST)
     assert not await find_words(room, words, Reader("eve"))
     room.ana.says = "I paddle."
-    room.ben.replies = ""
-    room.answers = [PROPOSAL | {"reasons": []}]
     await room.run(GuestsAdmitted())
     assert await find_words(room, f"{words} paddle", GUEST) == "paddle"
 
 
-@pytest.mark.parametrize("change", [ProfileChanged(person="ana"), NoteCorrected(id="n", person="ana", text="No cars.")])
-async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCorrected) -> None:
+async def test_nobody_can_tell_whose_veto_is_new() -> None:
     seen = []
     for person in ("ana", "cara"):
         room = Outing(wait_for_people=True)
         await room.run()
         getattr(room, person).rules_out = frozenset({"hill"})
-        await room.run(change.replace(person=person))
+        await room.run(ProfileChanged(person=person))
         view = view_openly(await room.events(), "ben")
         seen.append((view.build_state(), [view.publish_event(stored) for _, stored in view.list_observable()]))
     assert seen[0] == seen[1]
     assert seen[0][0].result.ruled_out == ("hill",)
 
 
-@pytest.mark.parametrize("struck", ["", "shade"])
-async def test_the_stream_shows_the_debate_but_no_ballot_or_revision(struck: str) -> None:
-    room = Outing(PROPOSAL | {"headline": "Into the shade."})
-    room.cara.strikes = struck
+async def test_the_stream_shows_the_messages_but_no_ballot() -> None:
+    room = Outing()
     await room.run()
     names = [name for name, _ in view_openly(await room.events()).list_observable()]
-    assert names == ["opened", "pass", "message", "message", "message", "text", "result"]
+    assert names == ["opened", "message", "message", "result"]

@@ -8,7 +8,6 @@ from typing import Any, override
 from unittest.mock import patch
 
 import pytest
-from negotiation.mediator_llm import build_mediator
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
@@ -17,6 +16,7 @@ from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.ballots import build_ballot_paper
+from negotiation.debate.mediator_llm import build_mediator
 from negotiation.messages import write_comment, write_note, write_withdrawal
 from negotiation.reader import Reader
 from negotiation.state import RoomHistory
@@ -28,7 +28,7 @@ from parley.profile.base import Audience
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
+from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged, Reopened
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group
@@ -42,8 +42,6 @@ ANAS = (
 )
 BEN = Reader("ben", insider=True)
 GUEST = Reader("cleo", insider=True, is_guest=True)
-LOSING = "What for dinner? We insist."
-ADOPTED = "What for dinner? We eat anything."
 
 
 class Table(Group):
@@ -69,7 +67,7 @@ class Table(Group):
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         self.room = config.proposal.room
-        return await super().run(config.replace(model="echo"), mediator=build_mediator(self.model))
+        return await super().run(config.replace(model="echo", mode="debate"), mediator=build_mediator(self.model))
 
     async def chat(self, person: str, *messages: str) -> None:
         await self.world.chat(person, *messages)
@@ -103,7 +101,7 @@ class Table(Group):
 
     async def take_back(self, how: str, marker: str = "zqxsaid") -> None:
         if how == "withdraw":
-            position = (await self.read(self.room, "ana")).you.debate.position
+            position = (await self.get_history(self.room)).conversation.openings["ana"].position
             withdrawal = write_withdrawal(await self.get_history(self.room), position.id, "ana")
             await self.submit(self.room, withdrawal, reopen=False)
         elif how == "leave":
@@ -122,10 +120,9 @@ class Table(Group):
 )
 async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode: str, heard: set[str]) -> None:
     table = await Table.seat(mode)
-    room = await table.debate()
+    await table.debate()
     assert find_markers(str(table.model.prompts)) == find_markers(str(await table.list_events())) == heard
     assert "zqxquiet" not in await table.find_shown()
-    assert (await table.read(room, "ben")).record.written_by == "mediator"
     assert {"zqxcause", "zqxdivorce", "zqxraw"} <= await table.find_shown(Reader("ana", insider=True))
 
 
@@ -144,21 +141,10 @@ async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how
     await table.take_back(how)
     after = await table.read(room, "ben")
     assert await table.find_shown() == set()
-    assert (after.status, after.winner, after.record.written_by) == ("closed", "Pizza", "code")
+    assert (after.status, after.winner) == ("closed", "It is settled.")
     assert [(message.author, message.kind) for message in after.conversation if message.text] == [("ben", "position")]
 
     await table.submit(room, Reopened())
-    assert await table.find_shown() == set()
-    assert (await table.read(room, "ben")).record.written_by == "mediator"
-
-
-@pytest.mark.parametrize("how", ["mediator", "only_vote"])
-@pytest.mark.parametrize("is_open", [False, True])
-async def test_saying_less_hides_a_proposal_that_was_not_adopted_at_once(how: str, is_open: bool) -> None:
-    table = await Table.seat()
-    room = await table.debate(LOSING, wait_for_people=is_open)
-    assert "zqxsaid" in str((await table.read(room, "ben")).options)
-    await table.take_back(how)
     assert await table.find_shown() == set()
 
 
@@ -179,9 +165,10 @@ async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
     room = await table.debate(wait_for_people=True)
     for audience in ("mediator", "self", "group", "self"):
         await table.take_back(audience)
+        await table.submit(room, ProfileChanged(person="ana"))
         await table.submit(room, PassRequested())
-        own = (await table.read(room, "ana")).you.debate
-        assert ("zqxsaid" in own.note, "zqxsaid" in str(own.position)) == (audience == "mediator", audience == "group")
+        note = (await table.get_history(room)).conversation.get_note("ana")
+        assert ("zqxsaid" in str(note)) == (audience == "mediator")
         assert await table.find_shown() == (set() if audience == "self" else {"zqxsaid"})
 
 
@@ -219,7 +206,7 @@ async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wake
     assert len((await table.get_history(room)).get_submissions().select(Withdrawal)) == 1
 
 
-@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "CheckedText"])
+@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "CheckedProposal"])
 async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) -> None:
     table = await Table.seat()
     complete = table.model.complete
@@ -231,10 +218,9 @@ async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) ->
         return await complete(messages, **options)
 
     with patch.object(table.model, "complete", interrupt):
-        room = await table.debate(ADOPTED)
+        await table.debate()
     assert not changes
     assert await table.find_shown() == set()
-    assert (await table.read(room, "ben")).record.written_by == "mediator"
 
 
 async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_said_before() -> None:
@@ -272,25 +258,25 @@ async def test_ordinary_life_takes_nothing_back() -> None:
     assert (after.conversation[:-1], after.record) == (before.conversation, before.record)
 
 
-@pytest.mark.parametrize("is_open", [False, True])
-async def test_admitting_guests_hides_what_was_written_from_posts(is_open: bool) -> None:
+async def test_admitting_guests_hides_what_was_written_from_posts() -> None:
     table = await Table.seat()
     await post(table, "ana", "Dinner with pizza is zqxposted.")
-    room = await table.debate(LOSING, wait_for_people=is_open)
+    room = await table.debate(wait_for_people=True)
     assert "zqxposted" in await table.find_shown()
     await table.submit(room, GuestsAdmitted(), reopen=False)
-    assert await table.find_shown(GUEST) == ({"zqxsaid"} if is_open else set())
+    assert await table.find_shown(GUEST) == {"zqxsaid"}
 
 
-@pytest.mark.parametrize("question", [LOSING, ADOPTED])
-async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens(question: str) -> None:
+async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
     table = await Table.seat()
-    room = await table.debate(question, wait_for_people=True)
+    room = await table.debate(wait_for_people=True)
     await table.comment("Is the pizza place zqxcomment?")
     await table.comment("Pizza")  # To erase it must not rename an option.
     await table.submit(room, write_note(await table.get_history(room), "ana", "No zqxquietnote."))
     before = await table.submit(room, CloseRequested())
-    used = [id for contribution in (await table.get_history(room)).debate.contributions for id in contribution.ids]
+    used = [
+        id for contribution in (await table.get_history(room)).conversation.contributions for id in contribution.ids
+    ]
     await table.submit(room, Withdrawal(person="ana", sources=used), reopen=False)
 
     events = await table.list_events()
@@ -298,8 +284,7 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     pseudonym = Pseudonym(RoomHistory(events), "ana", new_pseudonym())
     redacted = [event.with_event(pseudonym.apply(hidden.redact(event))) for event in events]
     left = to_json(redacted).decode()
-    assert bool(before.winner.wording) == (question == ADOPTED)
-    assert find_markers(left.replace(before.winner.wording, "").replace(before.winner.label, "")) == set()
+    assert find_markers(left) == set()
     assert '"ana"' not in left
     assert RoomView(redacted, BEN).build_state().result.winner == before.winner
 
@@ -308,7 +293,7 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     assert (await copy.submit(room, Reopened())).winner
 
 
-async def test_a_ballot_and_a_check_see_all_that_the_position_and_the_note_rest_on() -> None:
+async def test_a_ballot_sees_all_that_the_position_and_the_note_rest_on() -> None:
     table = await Table.seat("speak_for_me", *(f"I love dinner{number} with {UNCITED}." for number in range(6)))
     await post(table, "ana", "The zqxposted place has a terrace.")
 
@@ -320,9 +305,8 @@ async def test_a_ballot_and_a_check_see_all_that_the_position_and_the_note_rest_
     ):
         await table.debate()
 
-    for schema in ("Judgements", "CheckedText"):
-        calls = [call for call in complete.call_args_list if call.kwargs["schema"].__name__ == schema]
-        prompts = [json.loads(call.args[0][1].content) for call in calls]
-        evidence = next(str(prompt["evidence"]) for prompt in prompts if prompt["person"] == "Ana")
-        assert find_markers(evidence) >= {"zqxsaid", "zqxquiet", "zqxposted"}
-        assert "dinner0" not in evidence
+    calls = [call for call in complete.call_args_list if call.kwargs["schema"].__name__ == "Judgements"]
+    prompts = [json.loads(call.args[0][1].content) for call in calls]
+    evidence = next(str(prompt["evidence"]) for prompt in prompts if prompt["person"] == "Ana")
+    assert find_markers(evidence) >= {"zqxsaid", "zqxquiet", "zqxposted"}
+    assert "dinner0" not in evidence

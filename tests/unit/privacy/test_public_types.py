@@ -19,7 +19,7 @@ from serving.api.proposals import ProposalStatus, VoteOut
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
 from tests.fakes.room_people import view_openly
-from tests.unit.negotiation.outing import PROPOSAL, Outing
+from tests.unit.negotiation.outing import Outing
 
 ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
@@ -37,7 +37,8 @@ RATING = PrivateRating(
 
 def is_sealed(model: type) -> bool:
     """Return whether a model is a sealed or twin record. A question is not: its person gets all of it."""
-    is_shared = model.__module__ == Public.__module__ or model in (Turnout, Question, QuestionPart, Source)
+    is_shared = model.__module__ in (Public.__module__, "parley.rooms.public_debate", "parley.rooms.facts")
+    is_shared = is_shared or model in (Turnout, Question, QuestionPart, Source)
     return model.__module__.startswith(SEALED_MODULES) and not is_shared
 
 
@@ -128,7 +129,7 @@ def test_a_new_field_does_not_leave_the_twin() -> None:
 
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])
 async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
-    room = Outing(PROPOSAL)
+    room = Outing()
     room.ana.rules_out = frozenset({"hill"})
     room.cara.note = "No deep water."
     await room.run()

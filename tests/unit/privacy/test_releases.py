@@ -100,11 +100,9 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     world.dependencies = replace(world.dependencies, model=EchoModel(), answerer=EchoAnswerer())
     twin = await world.twin("ana")
 
-    comment = {"id": "1", "person": "ben", "text": "Is sushi any good?"}
     said = {
         "offline room": await ana.group.read_everything(room.room, "ben"),
         "position and note": await twin.write_position(room),
-        "reply": await twin.write_reply(room.replace(messages=[comment])),
         "brief": await twin.brief(PROJECT, "sushi"),
         "inquiry": await twin.answer_inquiry(PROJECT, "Sushi?", "ben"),
         "chat": await world.ask("ana", "Do you like sushi?", "m1", asker="ben"),

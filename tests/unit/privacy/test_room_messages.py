@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from negotiation.journal import build_opening
 from negotiation.messages import (
     MAX_MESSAGES,
     build_comment_events,
@@ -17,8 +18,16 @@ from parley.errors import RequestError
 from parley.events.room import ResultReached
 from parley.journal import NewEvent, select
 from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, PassRequested, Removed, RoomCancelled
+from parley.rooms.submissions import (
+    CloseRequested,
+    Left,
+    NoteCorrected,
+    ProfileChanged,
+    Removed,
+    RoomCancelled,
+)
 from serving.notifications.rules import derive_notifications
+from tests.fakes.room_people import issue, make_config
 from tests.unit.privacy.group import Group
 
 
@@ -66,9 +75,9 @@ async def test_a_comment_shows_at_once_with_its_name_and_only_in_the_room(group:
 async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) -> None:
     room = await open_room(group)
     before = await group.get_history(room)
-    position = next(message for message in before.debate.list_messages() if message.person == "ben")
+    position = next(message for message in before.conversation.list_messages() if message.person == "ben")
     await store(group, room, write_hiding(before, position.id))
-    await group.submit(room, PassRequested())
+    await group.submit(room, ProfileChanged(person="ben"))
 
     for reader in ("ana", "ben"):
         view = await group.view(room, reader)
@@ -175,7 +184,9 @@ async def test_a_removal_silences_nobody(group: Group) -> None:
 
 
 async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(group: Group) -> None:
-    room = await open_room(group)
+    config = make_config(list(group.twins), {"issues": [issue("dinner", "sushi", "pizza")]}, model="scripted")
+    await group.world.journal.append([build_opening(config)], "test")
+    room = config.proposal.room
     for text in ("No stairs.", "", "No stairs.", "No stairs."):
         await store(group, room, write_note(await group.get_history(room), "ana", text))
         assert (await group.read(room, "ana")).you.debate.note == text

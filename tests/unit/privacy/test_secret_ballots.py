@@ -33,7 +33,7 @@ async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody
     assert [total.mean_score for total in singled_out.totals] == [None] * 3
 
 
-@pytest.mark.parametrize("terms", [{}, {"secret": True}, {"mode": "poll"}])
+@pytest.mark.parametrize("terms", [{}, {"secret": True}])
 async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, object]) -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="I like sushi.")
     for person in group.twins:

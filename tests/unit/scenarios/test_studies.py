@@ -33,14 +33,12 @@ class Noisy(Flat):
         self.score *= self.rng.random()
 
 class Forgetful(TwinPolicy):
-    async def cast_ballot(self, proposal, lines):
+    async def cast_ballot(self, proposal):
         return (await self.twin.cast_ballot(proposal)).replace(person="nobody")
 
 class Blocking(TwinPolicy):
     def write_reply(self, proposal): ...
 
-async def empty(briefing):
-    pass
 
 def divide(trial):
     return 1 / 0
@@ -55,22 +53,6 @@ def interrupt(trial):
     SEEN.append(trial)
     if len(SEEN) == 2:
         raise KeyboardInterrupt
-
-from parley.options import make_option
-from parley.rooms.debate import Line, Source, DraftRecord
-
-class Confiding(Flat):
-    async def write_position(self, proposal):
-        return (await self.twin.write_position(proposal)).replace(position=None, note=[Source(id="n", text="2")])
-
-    async def cast_ballot(self, proposal, lines):
-        ballot = await super().cast_ballot(proposal, lines)
-        return ballot.replace(mediated=ballot.mediated and ballot.mediated.replace(score=5))
-
-async def follow_note(briefing, wording):
-    choices = [issue.choose(issue.candidates[int(briefing.notes["p0"][0])]) for issue in briefing.proposal.issues]
-    lines = [Line(section="decision", text=wording)]
-    return DraftRecord(option=make_option(choices, wording), is_proposal=True, lines=lines)
 
 def worst(ballots):
     return -ballots.totals
@@ -105,9 +87,6 @@ def test_example_uses_all_kinds_of_plugin() -> None:
         honest = read_scores("baseline", person)
         reported = read_scores("one is demanding", person)
         assert any(reported[key] < honest[key] for key in honest.keys() & reported) == (person == "p0")
-    assert {row["variant"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"} == {
-        "taking turns"
-    }
     assert 0 < found.summary["Nash rule"]["gini"] < 1
 
 
@@ -116,17 +95,8 @@ def test_a_rule_plugin_chooses_the_winner() -> None:
     assert found.summary["worst"]["mean"] < found.summary["baseline"]["mean"]
 
 
-def test_a_mediator_plugin_reads_the_notes_of_a_twin_plugin_and_its_proposal_wins() -> None:
-    own = {"policy": {"use": "lab:Confiding", "score": 2}, "mediator": {"use": "lab:follow_note", "wording": "Midway."}}
-    found = run_study(make_study(size=2, baseline=own), "out")
-    assert found.rooms["winner"].to_pylist() == ["A 2 · B 2 · C 2 · D 2 · E 2"]
-    assert found.transcripts["text"].to_pylist() == ["Midway."]
-    assert found.ballots.filter(pc.field("mediated"))["score"].to_pylist() == [5, 5]
-
-
-def test_debate_changes_results_in_the_example() -> None:
+def test_without_an_llm_the_twins_of_the_example_post_their_statements() -> None:
     found = run_study(read_study(EXAMPLES / "deliberation.yaml").model_copy(update={"rooms": 4, "sweep": {}}), "out")
-    assert found.summary["debate"]["mean"] > found.summary["baseline"]["mean"]
     assert set(found.transcripts["kind"].to_pylist()) == {"position", "reply"}
 
 
@@ -193,7 +163,6 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"baseline": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
         ({"baseline": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
         ({"baseline": {"policy": "lab:Blocking"}}, "no `async def write_reply`"),
-        ({"baseline": {"mediator": "lab:name"}}, "is an async function"),
         ({"baseline": {"rule": "lab:Flat"}}, "takes a BallotMatrix"),
         ({"baseline": {"rule": {"use": "lab:divide", "by": 2}}}, "takes no parameters"),
         ({"what_if": {"baseline": {"rule": "borda"}}}, "rename the variant"),
@@ -222,8 +191,7 @@ def test_module_with_a_taken_name_is_refused() -> None:
     [
         ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in cast_ballot.*equal to 5"),
         ({"baseline": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
-        ({"baseline": {"mediator": "lab:empty"}}, "must return a DraftRecord, not NoneType"),
-        ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
+        ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line \d+\)"),
         ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),
     ],

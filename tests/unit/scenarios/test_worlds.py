@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from negotiation.room import hold_group_chat
+from negotiation.room import form_group_chat
 from negotiation.turns import PlainTeam
 from scenarios.simulation.room import simulate_room
 from scenarios.simulation.worlds import (
@@ -37,7 +37,7 @@ def test_impossible_results_have_no_welfare() -> None:
 async def test_a_deadlock_ends_in_the_same_way_with_and_without_autogen() -> None:
     world = all_refused(Random(0))
     trials = []
-    for chat in (PlainTeam, hold_group_chat):
+    for chat in (PlainTeam, form_group_chat):
         twins = [build_twin(world, person) for person in world.people]
         trials.append(Trial.from_run(await simulate_room(twins, chat=chat, seed=0, **build_request_fields(world)), ()))
     assert trials[0] == trials[1]

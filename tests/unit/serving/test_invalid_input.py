@@ -70,7 +70,7 @@ def test_every_tool_refuses_in_plain_words() -> None:
                     tool.parse_arguments({name: wrong})
                 except RequestError as error:
                     refusals.add(describe_error(error))
-    assert len(refusals) > 100
+    assert len(refusals) > 80
     assert "\n".join(filter(JARGON.search, refusals)) == ""
 
 

@@ -1,13 +1,13 @@
-"""Who is told what the twins propose, and what a result means for its reader."""
+"""Who is told what leads, and what a result means for its reader."""
 
 from typing import Any
 
 import pytest
 
 from parley.issues.request import IssueRequest
-from parley.rooms.submissions import Agreed, CloseRequested
-from serving.notifications.content import describe_proposal
+from parley.rooms.submissions import CloseRequested, IssuesReviewed
 from serving.notifications.rules import derive_notifications
+from tests.fakes.room_people import make_config
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 
@@ -21,39 +21,15 @@ async def list_told(poll: Poll) -> dict[str, int]:
     return {notice.person: notice.version for notice in notifications if notice.kind == "proposed"}
 
 
-async def agree(poll: Poll, person: str) -> None:
-    notice = describe_proposal(await poll.group.view(poll.room, person), "UTC")
-    await poll.submit(Agreed(person=person, option=notice.proposal.option))
+async def test_people_are_told_if_an_option_leads_that_they_have_not_seen() -> None:
+    poll = await Poll.open(DINNER, ana="I love ramen. I hate pizza. I hate sushi.")
+    await poll.vote(cem="~~")
+    longer = make_config(["ana", "ben", "cem"], {"issues": [ask("dinner", "pizza", "sushi", "ramen")]})
+    await poll.submit(IssuesReviewed(issues=longer.proposal.issues))
+    assert set(await list_told(poll)) == {"cem"}
 
 
-async def test_people_are_told_once_until_they_answer_or_the_room_closes() -> None:
-    poll = await Poll.open(DINNER, ana=TASTES)
-    first = await list_told(poll)
-    assert set(first) == {"ana", "ben", "cem"}
-
-    await agree(poll, "ana")
-    assert await list_told(poll) == {"ben": first["ben"], "cem": first["cem"]}
-    assert describe_proposal(await poll.group.view(poll.room, "ana"), "UTC") is None
-
-    await poll.submit(CloseRequested())
-    assert await list_told(poll) == {}
-
-
-async def test_people_are_told_again_if_something_else_leads() -> None:
-    poll = await Poll.open(DINNER, ana=TASTES)
-    first = await list_told(poll)
-    await agree(poll, "ana")
-    await poll.vote(ben="ny")
-
-    again = await list_told(poll)
-    assert set(again) == {"ana", "cem"}
-    assert again["cem"] > first["cem"]
-    notice = describe_proposal(await poll.group.view(poll.room, "ana"), "UTC")
-    assert notice.heading == "Changed since you answered"
-    assert notice.text.startswith("Sushi leads.")
-
-
-@pytest.mark.parametrize("terms", [{}, {"ana": TASTES, "mode": "poll"}, {"ana": TASTES, "secret": True}])
+@pytest.mark.parametrize("terms", [{}, {"ana": TASTES}, {"ana": TASTES, "secret": True}])
 async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> None:
     poll = await Poll.open(DINNER, **terms)
     await poll.vote(ben="yn")
@@ -70,8 +46,6 @@ async def test_everybody_reads_only_their_own_tasks() -> None:
     assert (await poll.read("ana")).you.for_you == ["You have “cooking”, 3 hours."]
     assert (await poll.read("cem")).you.for_you == ["You have no task."]
     assert (await poll.read("outsider")).you.for_you == []
-    notice = describe_proposal(await group.view(poll.room, "ben"), "UTC")
-    assert notice.text.endswith("\nYou have “driving”, 1 hour.")
 
 
 @pytest.mark.parametrize(

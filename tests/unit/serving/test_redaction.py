@@ -41,7 +41,7 @@ def test_redaction_spares_codes_dates_and_namesakes() -> None:
     room = erase("star", make_room_stream(RoomOpened(config=config), Submitted(submission=said)))
     assert room.get_config().rule == "star"
     assert room.get_config().names == {"former": "A former member", "lima": "June Lima"}
-    assert room.debate.list_messages()[0].text == "A former member and June Lima like 13 June."
+    assert room.conversation.list_messages()[0].text == "A former member and June Lima like 13 June."
 
 
 @pytest.mark.parametrize("uid", ["star", "count", "chosen", "ballot", "room"])
@@ -59,8 +59,8 @@ async def test_an_erased_position_no_longer_tells_what_it_was_for() -> None:
     group = await Group.create(ana="I love sushi.", ben="")
     await group.allow_everything("ana")
     events = await group.world.journal.read(room_address(await group.decide("sushi", "pizza")))
-    assert RoomHistory(events).debate.messages[0].content.stances
-    assert not erase("ana", events).debate.messages[0].content.stances
+    assert RoomHistory(events).conversation.messages[0].content.stances
+    assert not erase("ana", events).conversation.messages[0].content.stances
 
 
 def test_timed_option_is_redacted_or_withdrawn() -> None:

@@ -9,6 +9,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.errors import LlmError
+from tests.fakes.agreeable import DECISION
 from tests.fakes.library_model import PhraseModel
 
 DINNER = "Dinner: satay or pizza?"
@@ -49,8 +50,6 @@ def test_a_choice_teaches_and_the_next_replaces_it(ana: Twin) -> None:
 
 def test_a_vote_teaches_only_its_twin_and_is_saved_with_it(ana: Twin, ben: Twin, tmp_path: Path) -> None:
     room = Room("Which game?", [ana, ben], options=GAMES)
-    with pytest.raises(ValueError, match="Nothing leads"):
-        room.agree(ana)
     room.vote(ana, "poker", why="I love bluffing.")
     assert "bluffing" not in str(room.close())
 
@@ -61,13 +60,13 @@ def test_a_vote_teaches_only_its_twin_and_is_saved_with_it(ana: Twin, ben: Twin,
     assert ben.recommend("A game for Sunday?", GAMES).best is None
 
 
-def test_a_room_closes_when_all_agree_from_any_thread(room: Room, ana: Twin, ben: Twin) -> None:
+def test_a_room_closes_when_all_answer_from_any_thread(room: Room, ana: Twin, ben: Twin) -> None:
     assert room.decision.winner == "satay"
     assert room.waiting_for == [ana, ben]
     with ThreadPoolExecutor() as pool:
-        list(pool.map(room.agree, [ana, ben]))
+        list(pool.map(room.leave_to_twin, [ana, ben]))
     assert not room.is_open
-    room.agree(ben)  # a retry
+    room.leave_to_twin(ben)  # a retry
 
 
 def test_a_person_reads_their_task_and_leaves_it_to_their_twin() -> None:
@@ -77,14 +76,6 @@ def test_a_person_reads_their_task_and_leaves_it_to_their_twin() -> None:
     assert room.describe_for(fay) == ["You have “cooking”, 3 hours."]
     room.leave_to_twin(fay)
     assert room.waiting_for == [gil]
-
-
-def test_who_agreed_is_asked_again_if_something_else_leads(room: Room, ana: Twin, ben: Twin) -> None:
-    room.agree(ana)
-    assert room.waiting_for == [ben]
-    room.vote(ben, {"satay": 0, "pizza": 5})
-    assert room.decision.winner == "pizza"
-    assert room.waiting_for == [ana]
 
 
 def test_a_closed_room_takes_a_vote_only_once_it_is_reopened(room: Room, ana: Twin) -> None:
@@ -99,10 +90,8 @@ def test_a_closed_room_takes_a_vote_only_once_it_is_reopened(room: Room, ana: Tw
     assert first.winner == "satay"
 
 
-def test_a_new_limit_changes_an_open_room_and_nobody_agrees_unseen(room: Room, ana: Twin, ben: Twin) -> None:
+def test_a_new_limit_changes_an_open_room(room: Room, ana: Twin) -> None:
     ana.learn("I am allergic to peanuts.")
-    with pytest.raises(ValueError, match="leads"):
-        room.agree(ben)
     assert room.decision.winner == "pizza"
 
 
@@ -114,8 +103,8 @@ def test_a_comment_teaches_its_authors_twin_and_changes_the_room(room: Room, ana
     assert ana.recommend("Lunch?", ["satay", "pizza"]).best == "pizza"
     assert ben.recommend("Lunch?", ["satay", "pizza"]).best == "satay"
 
-    room.agree(ana)
-    room.agree(ben)
+    room.leave_to_twin(ana)
+    room.leave_to_twin(ben)
     assert not room.is_open
 
     ana.learn("I really love satay.")
@@ -149,15 +138,17 @@ def test_a_closed_room_books_its_time(ana: Twin, ben: Twin) -> None:
     assert decide("When is the concert?", [ben], options=times).ratings["Ben"][times[0]] == 0
 
 
-def test_with_an_llm_a_vote_costs_nothing_and_later_advice_reads_it(llm: PhraseModel, room: Room, ana: Twin) -> None:
+def test_with_an_llm_an_agreement_costs_nothing_and_later_advice_reads_it(
+    llm: PhraseModel, room: Room, ana: Twin
+) -> None:
     llm.requests.clear()
-    room.vote(ana, "The middle way")
+    room.agree(ana)
     assert room.is_open
     assert llm.requests == []
 
-    Room("Which game?", [ana, Twin("Cleo")], options=GAMES).vote(ana, "poker")
+    room.close()
     advice = ana.recommend("What now?", ["bridge", "go"])
-    assert "poker" in llm.list_prompts("Judgements")[-1]
+    assert DECISION in llm.list_prompts("Judgements")[-1]
 
     advice.choose("go", why="I love quiet games.")
     assert "I love quiet games." in str(ana)
@@ -182,6 +173,7 @@ def test_a_comment_can_be_repeated_after_an_outage(llm: PhraseModel, room: Room,
     [
         (lambda room, _: room.agree("Ana"), "one of the Twin objects"),
         (lambda room, _: room.agree(Twin("Ana")), "one of the Twin objects"),
+        (lambda room, ana: room.agree(ana), "A poll has no proposal"),
         (lambda room, ana: room.vote(ana, "sushi"), "not on the ballot"),
         (lambda room, ana: room.vote(ana, {}), "favourite or scores"),
         (lambda room, ana: room.vote(ana, {"pizza": 6}), "equal to 5"),
