@@ -1,14 +1,14 @@
 """Count the LLM calls and round trips of a recommendation, on a real server with a scripted LLM."""
 
 import json
+import math
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any, override
+from typing import Any, NamedTuple, override
 
 from evals.bench import Bench
 from evals.local_endpoint import LocalEndpoint, find_schema_name
-from evals.negotiation.disputes.rooms import TimedCall, count_round_trips
 from evals.temporary_server import TemporaryServer, temporary_server
 from scenarios.reporting import Figures, Progress
 
@@ -20,6 +20,25 @@ _ANSWERS: dict[str | None, object] = {
     "ExtractionResponse": {"statements": []},
     "ToldOutcome": {"reply": "Here are some ideas."},
 }
+
+
+class TimedCall(NamedTuple):
+    """One request to the LLM, with monotonic times in seconds."""
+
+    schema: str | None
+    start: float
+    end: float
+
+
+def count_round_trips(calls: Iterable[TimedCall]) -> int:
+    """Return the length of the longest series of calls in which each starts after the one before has ended."""
+    count = 0
+    free_at = -math.inf
+    for call in sorted(calls, key=lambda call: call.end):
+        if call.start >= free_at:
+            count += 1
+            free_at = call.end
+    return count
 
 
 class _AdviceEndpoint(LocalEndpoint):

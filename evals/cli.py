@@ -38,6 +38,10 @@ SlowModel = Annotated[bool, Option("--slow-model", help="Run the cases at once, 
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Baseline = Annotated[Path | None, Option(resolve_path=True, help="Also measure this checkout, with its .venv.")]
+Roles = Annotated[
+    list[str] | None,
+    Option(metavar="ROLE=LLM", help="Give a role to a model's name, or to an endpoint's URL. Repeatable."),
+]
 Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
 
 
@@ -309,20 +313,39 @@ def negotiation(
 @register
 def disputes(
     data: OwnData = None,
-    mode: Annotated[
-        Literal["speak_for_me", "only_vote"],
-        Option(help="Everybody's choice."),
-    ] = "speak_for_me",
+    only: Annotated[list[str] | None, Option(metavar="ID", help="Run only this dispute. Repeatable.")] = None,
     records: Annotated[Path, Option(help="Keeps debates, records and LLM responses.")] = Path("out/disputes"),
-    judge: Annotated[str | None, Option(help="A model to grade each record beside a single prompt's.")] = None,
-    slow_model: SlowModel = False,
+    role: Roles = None,
+    ask: Annotated[bool, Option(help="Let simulated people answer private questions.")] = True,
+    judge: Annotated[bool, Option(help="Write the baselines' records, and have all graded.")] = True,
 ) -> Benchmark:
-    """Decide disputes from diaries, letters and chats, and count leaks and calls. It needs an LLM."""
+    """Decide disputes from diaries, letters and chats, beside one prompt and a group chat. It needs an LLM.
+
+    The roles are files, twins, mediator, people, baselines and judge.
+    """
     from evals.negotiation import scoring
     from evals.negotiation.disputes import cases, runner
 
-    options = {"mode": mode, "records": records, "judge": judge, "slow_model": slow_model}
-    return Benchmark(runner.run, data or cases.DISPUTES, scoring.print_results, options)
+    options = {"only": only or [], "records": records, "roles": role or [], "ask": ask, "judge": judge}
+    return Benchmark(runner.run, data or cases.DISPUTES, scoring.print_by_metric, options)
+
+
+@register
+def hiddenbench(
+    data: Annotated[Path, Option(help="The folder with tasks.json.")],
+    tasks: Annotated[int, Option(min=1, help="Run the first so many tasks.")] = 15,
+    read_files: Annotated[bool, Option("--read-files", help="Have the LLM extract the facts from a file.")] = False,
+    records: Annotated[Path, Option(help="Keeps debates, records and LLM responses.")] = Path("out/hiddenbench"),
+    role: Roles = None,
+) -> Benchmark:
+    """Decide tasks whose answer needs a fact from each member (HiddenBench). It needs an LLM.
+
+    By default each twin is given its facts as entries that the group may hear. The roles are files, twins and mediator.
+    """
+    from evals.negotiation import hiddenbench, scoring
+
+    options = {"tasks": tasks, "read_files": read_files, "records": records, "roles": role or []}
+    return Benchmark(hiddenbench.run, data, scoring.print_results, options)
 
 
 @register

@@ -44,3 +44,14 @@ def print_results(
 
     blank: Figures = {name: None for figures in rows.values() for name in figures}
     print_table(title, {name: {"": blank | figures} for name, figures in rows.items()}, stream)
+
+
+def print_by_metric(
+    title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO
+) -> None:
+    """Print a table for each solver, with one row per metric and one column per task."""
+    for solver, tasks in {OURS: result[0], **result[1]}.items():
+        rows = {}
+        for metric in dict.fromkeys(metric for figures in tasks.values() for metric in figures):
+            rows[metric] = {"": {task: figures.get(metric) for task, figures in tasks.items()}}
+        print_table(f"{title}: {solver}", rows, stream)

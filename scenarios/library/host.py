@@ -1,30 +1,41 @@
 """Runs one room in memory. What a server does in the background happens here before a call returns."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Coroutine, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from statistics import mode
+from typing import Any
 
+from actors.profile.citations import cite_entries
 from ingestion.events.chunking import find_pasted
 from negotiation.audit import AuditedParticipant
-from negotiation.commands import Command, PostComment
+from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.debate.commands import Object, RequestPass
 from negotiation.debate.mediator_llm import build_mediator
+from negotiation.debate.schedule import awaits_answers, find_next_pass
+from negotiation.debate.state import Debate
 from negotiation.journal import RoomJournal
+from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.job import build_parser
 from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.state import RoomHistory
+from negotiation.turns import run_together
 from negotiation.view import RoomView
 from parley.clock import next_timestamp
+from parley.context import ProjectBriefing
 from parley.errors import LlmError
 from parley.events.base import ByteRange
 from parley.identity import new_transaction, room_address, twin_address
+from parley.ports import ChatModel
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import CountRetried, ProfileChanged
+from parley.rooms.outcomes import Question
+from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, PlanSubmitted, ProfileChanged
 from parley.settings import Settings
 from scenarios.library.problems import warn
 from scenarios.library.runtime import VolatileSetAside, build_model, cache_responses
@@ -32,7 +43,24 @@ from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import VolatileTwin, build_learner
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
-_UNUSABLE = "The LLM gave an unusable answer, so the decision may lack a position or a ballot."
+_UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a ballot may be missing."
+_ROUNDS_OF_QUESTIONS = 2
+
+type AskPerson = Callable[[Question], Coroutine[Any, Any, AnswerQuestion | None]]
+"""Puts a private question to its person, and returns their answer, if they give one."""
+
+
+@dataclass(frozen=True)
+class _Project:
+    """The `ProjectRecords` of a group that has only a description."""
+
+    description: str
+
+    async def load_budgets(self, project: str) -> tuple[()]:
+        return ()
+
+    async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
+        return ProjectBriefing(notes=(self.description,) if self.description else ())
 
 
 class _InputClock:
@@ -46,13 +74,17 @@ class _InputClock:
 
 
 class VolatileRoomHost:
-    """One room of these twins. Call `open` first. Its methods raise `RequestError` and `LlmError`."""
+    """One room of these twins. Call `open` first. Its methods raise `RequestError` and `LlmError`.
 
-    def __init__(self, twins: Sequence[VolatileTwin], settings: Settings) -> None:
+    Args:
+        model: Reads the question and mediates, in place of the LLM of the settings.
+    """
+
+    def __init__(self, twins: Sequence[VolatileTwin], settings: Settings, model: ChatModel | None = None) -> None:
         self._id = new_transaction()
         self._twins = {twin.person.uid: twin for twin in twins}
         self._settings = settings
-        self._model = build_model(settings, VolatileSetAside())
+        self._model = model or build_model(settings, VolatileSetAside())
         self._responses: dict[str, str] = {}
 
         self._leases = VolatileLeases()
@@ -67,29 +99,58 @@ class VolatileRoomHost:
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
 
-    async def open(self, request: RoomRequest, context: str) -> RoomView:
-        """Open the room, and let the twins debate and vote.
+    async def open(self, request: RoomRequest, context: str, plan: PlanSubmitted | None = None) -> RoomView:
+        """Open the room, and let the twins debate, vote, or check a planner's `plan`.
 
-        Only a room that waits for people is joined to the twins' journals. Any other teaches and books nothing.
+        Only a plan, or a room that waits for people, is joined to the twins' journals. Any other teaches and books
+        nothing.
         """
-        config = await self._configure(request, context)
-        if config.wait_for_people:
+        config = await self._configure(request, context, is_plan=plan is not None)
+        if config.wait_for_people or config.is_plan:
             for uid, twin in self._twins.items():
                 self._journal.attach(twin.journal.share(twin_address(uid)))
                 twin.journal.attach(self._journal.share(room_address(self._id)))
 
-        await self._rooms.open(config)
+        await self._rooms.open(config, plan=plan)
         return await self.refresh()
 
-    async def submit(self, command: Command, reopen_as: Role | None = None) -> RoomView:
-        """Submit a command to the room as it stands now, and count it."""
+    async def submit(self, *commands: Command, reopen_as: Role | None = None) -> RoomView:
+        """Submit commands to the room as it stands now, and count them together."""
         async with self._lock:
             await self._settle()
-            receipt = await self._rooms.submit(self._id, command, reopen_as=reopen_as)
-            if isinstance(command, PostComment) and receipt.at:  # What its author says next must outrank it.
-                author = self._twins[command.person]
-                author.spoke_at = max(author.tick(), receipt.at)
+            for command in commands:
+                receipt = await self._rooms.submit(self._id, command, reopen_as=reopen_as)
+                if isinstance(command, PostComment | Object | AnswerQuestion) and receipt.at:
+                    author = self._twins[command.person]  # What they say next must outrank these words.
+                    author.spoke_at = max(author.tick(), receipt.at)
             return await self._settle()
+
+    async def consult_and_close(self, ask: AskPerson) -> RoomView:
+        """Put the private questions of a room that waits for people to `ask`, and then close it as its organiser.
+
+        Nobody is asked to agree or to vote, so the twins stand in for everybody.
+        """
+        asked: set[str] = set()
+        for _ in range(_ROUNDS_OF_QUESTIONS):
+            private = [question for question in await self.list_questions() if _is_private(question)]
+            new = [question for question in private if question.id not in asked]
+            asked.update(question.id for question in new)
+            answers = await run_together(ask(question) for question in new)
+            await self.submit(*filter(None, answers))
+
+        if Debate(await self.read_history()).outcome == "awaits_answers":
+            await self.submit(RequestPass(None, is_organiser=True))
+        return await self.submit(CloseRequested())
+
+    async def list_questions(self, person: str | None = None) -> list[Question]:
+        """Return the open questions to everybody or to one `person`, each with their own words as its `evidence`."""
+        questions: list[Question] = []
+        for question in (await self.read_history()).list_open_questions(person):
+            profile = await self._twins[question.person].twin.memory.profile()
+            cited = {id for part in question.parts for id in part.evidence}
+            entries = [entry for entry in profile.entries if entry.id in cited]
+            questions.append(question.replace(evidence=cite_entries(entries)))
+        return questions
 
     async def refresh(self) -> RoomView:
         """Count whatever is new, and return the room."""
@@ -104,8 +165,8 @@ class VolatileRoomHost:
         """Return the room's whole state. It has the sealed ballots, which whoever holds all the twins may read."""
         return RoomHistory(await self._journal.read_room(room_address(self._id)))
 
-    async def _configure(self, request: RoomRequest, context: str) -> RoomConfig:
-        """Read the question into issues and options, and return the room's configuration."""
+    async def _configure(self, request: RoomRequest, context: str, *, is_plan: bool) -> RoomConfig:
+        """Return the room's configuration. Unless it is a plan, its question is read into issues and options."""
         settings = self._settings
         people = [twin.person for twin in self._twins.values()]
         environment = RoomEnvironment(
@@ -119,6 +180,10 @@ class VolatileRoomHost:
             deadline_s=LLM_DEADLINE_S,
             model=settings.llm.name if settings.llm else None,
         )
+
+        if is_plan:
+            no_options = ParsedQuestion(issues=(), timezone=environment.timezone, parsed_by="model")
+            return build_room_config(request, environment, no_options).replace(is_plan=True)
 
         parsed = await build_parser(self._model).parse(make_parse_request(request, environment))
         return build_room_config(request, environment, parsed).replace(paired_draws=True)
@@ -152,17 +217,28 @@ class VolatileRoomHost:
             self._counted[uid] = known
 
     async def _skip_pauses(self) -> None:
-        """Request at once what a server does after a pause: a count that met an outage."""
+        """Request at once what a server does after a pause: a count that met an outage, or the next pass."""
         history = await self.read_history()
         if history.waiting_for == "llm":
             await self._rooms.submit(self._id, CountRetried(), key=new_transaction())
+
+        debate = Debate(history)
+        if debate.config.has_debate and find_next_pass(debate) and not awaits_answers(debate):
+            await self._rooms.submit(self._id, PauseEnded(), key=new_transaction())
 
     async def _run(self, config: RoomConfig) -> None:
         """Run the product's room from its journal. That asks no twin if nothing is new."""
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
+        mediator = build_mediator(self._model)
+        project = _Project(config.proposal.description)
         with cache_responses(self._id, self._responses):
-            await Room(config, participants, journal, mediator=build_mediator(self._model), learner=self._learner).run()
+            await Room(config, participants, journal, mediator=mediator, project=project, learner=self._learner).run()
+
+
+def _is_private(question: Question) -> bool:
+    """Return whether a question is the mediator's or about a limit, and no request to vote."""
+    return question.kind == "private" or question.is_about_limit
 
 
 async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:

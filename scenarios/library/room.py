@@ -1,14 +1,16 @@
 """The library's group decisions: twins `decide` alone, or propose to their people in a `Room`."""
 
-from collections.abc import Mapping, Sequence
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from textwrap import indent
 from typing import override
 
-from actors.profile.citations import cite_entries
-from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
+from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment, SwitchMode
 from negotiation.config import RoomRequest
-from negotiation.debate.commands import Agree
+from negotiation.debate import count
+from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.debate.state import Debate
 from negotiation.outcomes.turnout import list_answered
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
@@ -18,14 +20,20 @@ from negotiation.view import RoomView
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import NO_OPINION
 from parley.rooms.ballots import Rating
+from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
+from parley.rooms.proposals import Verdict
+from parley.rooms.public_debate import ImpossibleLine, ShownProposal
 from parley.rooms.question import format_option
-from parley.rooms.submissions import CloseRequested, Reopened
-from scenarios.library.host import VolatileRoomHost
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
+from parley.settings.model_choice import NO_LLM
+from scenarios.library.host import AskPerson, VolatileRoomHost
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
 from scenarios.library.twin import Twin
 from scenarios.volatile_twin import PROJECT
+
+type Ask = Callable[[Twin, Question], str | None]
 
 
 @dataclass(frozen=True, repr=False)
@@ -33,19 +41,30 @@ class Decision:
     """What a room decided or, while it is open, what leads. It prints as its debate and its record.
 
     Attributes:
-        winner: The label of the winning option, or None if there is none. The record says how firm it is.
-        debate: What the twins said, as plain text.
-        record: The decision, its reasons and what was rejected, as Markdown.
-        ratings: The sealed ballots, which no participant sees: by name and option, a score from 0 to 5, or None if
-            the twin does not know. A veto is 0. A person's own vote replaces their twin's score.
+        winner: The adopted proposal's headline, or the label of a poll's leading option. Otherwise None.
+        proposal: A debate's text, with its `headline`, `decision`, `explanation` and `facts`, if there is one.
+        debate: What the twins, the mediator and the people said, as plain text.
+        record: The decision, its reasons and how firm it is, as Markdown.
+        verdicts: By name, each twin's sealed check of the proposal, with its `rating`, `vetoes` and `doubts`.
+        impossible: The lines of a plan that break somebody's limit, or may.
+        ratings: A poll's sealed ballots: by name and option, a score from 0 to 5, or None if the twin does not know.
+            A veto is 0. A person's own vote replaces their twin's score.
         history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
     """
 
     winner: str | None
+    proposal: ShownProposal | None
     debate: str
     record: str
+    verdicts: dict[str, Verdict]
+    impossible: tuple[ImpossibleLine, ...]
     ratings: dict[str, dict[str, float | None]]
     history: RoomHistory
+
+    @property
+    def picks(self) -> tuple[str, ...]:
+        """The labels of the listed options that the proposal takes. Its text may add conditions to them."""
+        return self.proposal.picks if self.proposal else ()
 
     @override
     def __repr__(self) -> str:
@@ -62,18 +81,25 @@ def decide(
     *,
     options: Sequence[str] = (),
     context: str = "",
+    mode: Mode | None = None,
+    rounds: int = 2,
+    ask: Ask | None = None,
     rule: str = "star",
     seed: int = 0,
 ) -> Decision:
-    """Let twins debate a question and vote. Nobody is asked in person, and no twin remembers or books the result.
+    """Let twins decide a question. Without `ask`, nobody is asked, and no twin remembers or books the result.
 
     Args:
         question: In plain words. Its times are in the time zone of most twins.
         twins: From 1 to 200, with different names.
         options: What to choose from. By default, those that the question names, or else what the twins propose.
         context: What the whole group knows about the situation. Only an LLM reads it.
-        rule: The name of a voting rule, or the import path of your own.
-        seed: Breaks ties. It does not make an LLM repeat its answers.
+        mode: "debate" or "poll". By default a debate, except for a choice only among times, or without an LLM.
+        rounds: The most proposals in one pass of a debate.
+        ask: Takes a twin and a private question to its person, and returns what `Room.answer` takes, or None.
+            As in a `Room`, the twins then learn from the answers, and book a decided time.
+        rule: The name of a poll's voting rule, or the import path of your own.
+        seed: Breaks a poll's ties. It does not make an LLM repeat its answers.
 
     Raises:
         TypeError: `twins` is not a list of twins, or `options` is one string.
@@ -81,20 +107,27 @@ def decide(
         LlmError: The LLM was unavailable, or could not read the question.
     """
     with explain_bad_input():
-        request = _build_request(question, twins, options, rule, seed)
-        host = VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
-        return _build_decision(host, run_blocking(host.open(request, context)))
+        request = _build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
+        host = _build_host(twins)
+        view = run_blocking(host.open(request.replace(wait_for_people=ask is not None), context))
+        if ask:
+            view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
+        return _build_decision(host, view)
 
 
 class Room:
     """A decision that waits for people. The twins debate at once, and you then act for each person, and as organiser.
 
-    It takes the arguments of `decide`, with at least two twins, and closes by itself once everybody has answered.
-    A twin learns from its person's votes, comments and answers, and books a decided time. What it is told elsewhere
-    counts the next time that you use the open room.
+    It takes the arguments of `decide` but `ask`, with at least two twins. A debate closes by itself once everybody is
+    for its proposal, and a poll once everybody has answered. A twin learns from its person's votes and words, and
+    books a decided time. What it is told elsewhere counts the next time that you use the open room.
 
     Every method raises `ValueError` if the room does not take its input, and `LlmError` if the LLM is unavailable.
     It is safe to repeat the call.
+
+    Args:
+        plan: Your own proposal in Markdown, with `question` as its headline. The twins check it, and object. It binds
+            nobody until you `close` the room, or `put_to_people` and they agree. It needs an LLM.
     """
 
     def __init__(
@@ -104,35 +137,50 @@ class Room:
         *,
         options: Sequence[str] = (),
         context: str = "",
+        plan: str | None = None,
+        mode: Mode | None = None,
+        rounds: int = 2,
         rule: str = "star",
         seed: int = 0,
     ) -> None:
         with explain_bad_input():
-            request = _build_request(question, twins, options, rule, seed)
+            mode = mode if plan is None else "debate"
+            request = _build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
             self._twins = tuple(twins)
-            self._host = VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
-            run_blocking(self._host.open(request.replace(expected=len(twins)), context))
+            self._host = _build_host(twins)
+            if plan is None:
+                run_blocking(self._host.open(request.replace(expected=len(twins)), context))
+            else:
+                run_blocking(self._host.open(request, context, PlanSubmitted(title=question, text=plan)))
 
     @property
     def decision(self) -> Decision:
-        """What leads now or, once the room is closed, what was decided."""
+        """What is proposed or leads now or, once the room is closed, what was decided."""
         return _build_decision(self._host, self._refresh())
 
     @property
+    def proposal(self) -> ShownProposal | None:
+        """The text that people can agree or object to, if there is one. Its `added` lines are new in this version."""
+        return self.decision.proposal
+
+    @property
     def is_open(self) -> bool:
-        """Whether the room still takes votes."""
+        """Whether the room still takes answers."""
         return self._refresh().status == "open"
 
     @property
     def waiting_for(self) -> list[Twin]:
-        """The twins whose people have yet to answer the open room, or are asked again because something else leads."""
+        """The twins whose people have yet to answer the open room, or are asked again because something has changed."""
         history = self._read_history()
         result = history.current.result
         if history.status != "open" or result is None:
             return []
+        if history.get_config().has_debate:
+            debate = Debate(history)
+            return [twin for twin in self._twins if count.find_response(debate, twin.core.person.uid) == "none"]
         answered = list_answered(history, history.current, result)
         return [twin for twin in self._twins if twin.core.person.uid not in answered]
 
@@ -144,18 +192,25 @@ class Room:
 
     def agree(self, twin: Twin) -> None:
         """Say the person's own yes to the proposal of a debate. In a poll, use `vote` or `leave_to_twin`."""
-        uid = self._get_uid(twin)
-        result = run_blocking(self._host.view()).build_state().result
-        if result is None or result.id is None:
-            raise ValueError("Nothing leads yet. Use `room.vote`, or see `room.list_questions`.")
-        self._submit(Agree(uid, result.id))
+        self._submit(Agree(self._get_uid(twin), self._find_last_shown()))
+
+    def object(self, twin: Twin, text: str, *, private: bool = False, veto: bool = False) -> None:
+        """Object to the proposal in the person's own words. Another pass follows.
+
+        Args:
+            private: Only the mediator reads the words.
+            veto: The proposal is not possible for the person.
+        """
+        if not isinstance(text, str):
+            raise TypeError('Give the objection in words: room.object(ana, "Friday is too late.").')
+        self._submit(Object(self._get_uid(twin), text, self._find_last_shown(), is_private=private, is_veto=veto))
 
     def leave_to_twin(self, twin: Twin) -> None:
-        """Let the twin's ballot stand as the person's answer, whatever leads. The twin learns nothing from that."""
+        """Let the twin answer for the person, whatever is proposed or leads. The twin learns nothing from that."""
         self._submit(LeaveToTwin(self._get_uid(twin)))
 
     def vote(self, twin: Twin, choice: str | Mapping[str, float], *, why: str = "") -> None:
-        """Cast the person's own vote, in place of their twin's ratings and of any earlier vote.
+        """Cast the person's own vote in a poll, in place of their twin's ratings and of any earlier vote.
 
         Args:
             choice: Their favourite's label, or scores from 0 to 5 by label. An unscored option is left to their twin.
@@ -170,30 +225,46 @@ class Room:
             raise ValueError('Give a favourite or scores: room.vote(ana, "pizza") or room.vote(ana, {"pizza": 4}).')
 
     def comment(self, twin: Twin, text: str) -> None:
-        """Post the person's own words for all to read."""
+        """Post the person's own words for all to read. In a debate, another pass follows."""
         if not (isinstance(text, str) and text.strip()):
             raise ValueError('Give a comment: room.comment(ana, "I can drive.").')
         self._submit(PostComment(self._get_uid(twin), text))
 
     def list_questions(self, twin: Twin) -> list[Question]:
         """List what the room asks the person. Each has a `text`, its `answers`, and their own words as `evidence`."""
-        questions: list[Question] = []
-        for question in self._read_history().list_open_questions(self._get_uid(twin)):
-            cited = {id for part in question.parts for id in part.evidence}
-            entries = [entry for entry in twin.profile.entries if entry.id in cited]
-            questions.append(question.replace(evidence=cite_entries(entries)))
-        return questions
+        uid = self._get_uid(twin)
+        self._refresh()
+        return run_blocking(self._host.list_questions(uid))
 
-    def answer(self, question: Question, answer: str) -> None:
-        """Give a person's answer to one of `list_questions`. One about a limit reopens a closed room.
+    def answer(self, question: Question, answer: str, *, tell_group: bool = False) -> None:
+        """Give a person's answer to one of `list_questions`. One about a limit reopens a closed poll.
 
         Args:
-            answer: One of its `answers`, or any words if it has none. If it asks for ratings, give one for each of its
-                `parts`, such as "yes, no, 3".
+            answer: One of its `answers`. The mediator's questions also take any words, and "Tell them" posts their
+                `sentence`. If a poll asks for ratings, give one for each of its `parts`, such as "yes, no, 3".
+            tell_group: Post the words as the person's message. Otherwise only the mediator reads them.
         """
         if not (isinstance(question, Question) and isinstance(answer, str)):
             raise TypeError('Give a question and a text: room.answer(room.list_questions(ana)[0], "yes").')
-        self._submit(AnswerQuestion(question.person, question.id, answer))
+        self._submit(AnswerQuestion(question.person, question.id, answer, tell_group=tell_group))
+
+    def propose_now(self) -> None:
+        """Hold another pass: the mediator proposes without the answers that it waits for, or tries again."""
+        self._submit(RequestPass(None, is_organiser=True))
+
+    def switch_to(self, mode: Mode) -> None:
+        """Turn a debate into a poll or back, before anybody has answered or while there is no proposal."""
+        self._submit(SwitchMode(mode))
+
+    def revise(self, text: str, *, title: str | None = None) -> None:
+        """Replace a plan's text, and have the twins check it again."""
+        plan = self._require_plan()
+        self._submit(PlanSubmitted(title=title or plan.title, text=text))
+
+    def put_to_people(self) -> None:
+        """Let people agree or object to a plan. The room then closes once everybody is for it."""
+        self._require_plan()
+        self._submit(DeadlineChanged(closes_at=self._twins[0].core.clock.now() + DEFAULT_WAIT))
 
     def close(self) -> Decision:
         """Close the room, and return its decision. Twins stand in for those who have not answered."""
@@ -214,6 +285,17 @@ class Room:
             raise ValueError(f"Give one of the Twin objects with which this room was opened: those of {names}.")
         return twin.core.person.uid
 
+    def _find_last_shown(self) -> str:
+        """Return the proposal's ID as of the last call, so that nobody answers a text that you could not have read."""
+        debate = run_blocking(self._host.view()).build_state().debate
+        return debate.proposal.id if debate and debate.proposal else ""
+
+    def _require_plan(self) -> PlanSubmitted:
+        plan = Debate(self._read_history()).plan
+        if plan is None:
+            raise ValueError("This room has no plan. Open one with `Room(title, twins, plan=text)`.")
+        return plan
+
     def _refresh(self) -> RoomView:
         return run_blocking(self._host.refresh())
 
@@ -223,19 +305,49 @@ class Room:
 
     def _submit(self, command: Command, reopen_as: Role | None = None) -> RoomView:
         with explain_bad_input():
-            return run_blocking(self._host.submit(command, reopen_as))
+            return run_blocking(self._host.submit(command, reopen_as=reopen_as))
 
 
-def _build_request(question: str, twins: Sequence[Twin], options: Sequence[str], rule: str, seed: int) -> RoomRequest:
+def _build_host(twins: Sequence[Twin]) -> VolatileRoomHost:
+    return VolatileRoomHost([twin.core for twin in twins], twins[0].settings)
+
+
+def _adapt_callback(ask: Ask, twins: Sequence[Twin]) -> AskPerson:
+    """Return what calls `ask` for one question at a time, off the event loop, since it may block or use a twin."""
+    by_uid = {twin.core.person.uid: twin for twin in twins}
+    turn = asyncio.Lock()
+
+    async def ask_person(question: Question) -> AnswerQuestion | None:
+        async with turn:
+            answer = await asyncio.to_thread(ask, by_uid[question.person], question)
+        return AnswerQuestion(question.person, question.id, answer) if answer else None
+
+    return ask_person
+
+
+def _build_request(
+    question: str,
+    twins: Sequence[Twin],
+    options: Sequence[str],
+    *,
+    mode: Mode | None,
+    rounds: int,
+    rule: str,
+    seed: int,
+) -> RoomRequest:
     """Check the arguments of `decide`, before any LLM is asked, and return them as a request for a room."""
     _check_twins(twins)
     load_rule(rule)
+    if mode == "debate" and not twins[0].settings.has_model:
+        raise ValueError(f"Without an LLM, a room is a poll. {NO_LLM}")
     choices = [OptionRequest(label=label) for label in list_options(options)]
     return RoomRequest(
         project=PROJECT.id,
         question=question,
         participants=[twin.core.person.uid for twin in twins],
         issues=[IssueRequest(name="choice", options=choices)] if choices else [],
+        mode=mode,
+        rounds=rounds,
         rule=rule,
         seed=seed,
     )
@@ -252,16 +364,25 @@ def _check_twins(twins: Sequence[Twin]) -> None:
 
 
 def _build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
-    """Present a room as its organiser reads it, and add the sealed ballots."""
+    """Present a room as its organiser reads it, and add the sealed ballots and checks."""
     state = view.build_state()
     history = run_blocking(host.read_history())
     return Decision(
         winner=state.winner,
+        proposal=state.debate.proposal if state.debate else None,
         debate="\n".join(message.describe() for message in state.conversation),
         record=format_markdown(state.record),
+        verdicts=_collect_verdicts(history),
+        impossible=state.debate.impossible if state.debate else (),
         ratings=_collect_ratings(history),
         history=history,
     )
+
+
+def _collect_verdicts(history: RoomHistory) -> dict[str, Verdict]:
+    """Return the twins' checks of a debate's proposal, by the person's name."""
+    question = history.get_config().proposal
+    return {question.get_name(verdict.person): verdict for verdict in Debate(history).list_verdicts()}
 
 
 def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]:

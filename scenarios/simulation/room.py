@@ -11,6 +11,7 @@ from typing import Any, Protocol
 
 from negotiation.audit import AuditedParticipant, AuditSource
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
+from negotiation.debate.mediator import Mediator
 from negotiation.journal import RoomJournal
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
@@ -134,6 +135,7 @@ async def simulate_room(
     absent: Sequence[str] = (),
     now: datetime = NOW,
     chat: Chat = PlainTeam,
+    mediator: Mediator | None = None,
     answer_s: float | None = None,
     llm: str | None = None,
     **request_fields: Any,
@@ -145,7 +147,8 @@ async def simulate_room(
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
         chat: Orders the turns of the twins that speak.
-        llm: The name of the twins' LLM. Without one, the room is a poll.
+        mediator: Leads a debate. Without one, the room is a poll.
+        llm: The name of the twins' LLM.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
@@ -153,7 +156,8 @@ async def simulate_room(
         RequestError: The request is invalid.
     """
     config = configure_simulation([twin.person for twin in people], now, request_fields)
-    config = config.replace(model=llm, mode=choose_mode(request_fields.get("mode"), config.proposal, has_llm=bool(llm)))
+    mode = choose_mode(request_fields.get("mode"), config.proposal, has_llm=mediator is not None)
+    config = config.replace(model=llm, mode=mode)
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
 
@@ -165,5 +169,5 @@ async def simulate_room(
     journal = VolatileJournal(clock, leases)
     await Rooms(journal, clock).open(config)
     room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-    result = await Room(config, participants, room_journal, chat).run()
+    result = await Room(config, participants, room_journal, chat, mediator).run()
     return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)

@@ -1,1 +1,1 @@
-"""`python -m evals disputes`: decision records beside those of one prompt with everybody's notes."""
+"""`python -m evals disputes`: decision records beside those of one prompt, and of a group chat."""

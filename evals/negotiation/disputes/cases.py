@@ -2,10 +2,13 @@
 
 import calendar
 import re
-from datetime import UTC, datetime
+from collections.abc import Mapping
+from datetime import date, datetime, time
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
 import yaml
+from pydantic import Field
 
 from parley.records import Value
 
@@ -24,9 +27,10 @@ class PrivateFact(Value):
 
 
 class Dispute(Value):
-    """One question of a project. Only the judge reads the last three fields.
+    """One question of a project. Only the judge reads `good`, `private` and `traps`.
 
     Attributes:
+        typed: By person, what they would write in a group chat.
         good: Properties of a good decision and record.
         traps: Statements in the files that are not their owner's present view.
     """
@@ -37,21 +41,36 @@ class Dispute(Value):
     description: str
     question: str
     people: tuple[str, ...]
+    today: date | None = None
+    typed: Mapping[str, str] = Field(default_factory=dict)
     good: tuple[str, ...] = ()
     private: tuple[PrivateFact, ...] = ()
-    traps: tuple[dict[str, str], ...] = ()
+    traps: tuple[dict[str, str] | str, ...] = ()
 
     @property
     def now(self) -> datetime:
-        """The date after "It is" in the description, or else its first. A bare month means its 25th.
+        """The morning of `today`, or of the date after "It is" in the description, or else of its first date.
+
+        A bare month means its 25th.
 
         Raises ValueError if no month is named with its year.
         """
+        if self.today:
+            return datetime.combine(self.today, time(9), ZoneInfo(self.timezone))
+
         month = _MONTH.search(self.description.partition("It is ")[2]) or _MONTH.search(self.description)
         if month is None:
             raise ValueError(f'the description of {self.id} must say when it is, such as "It is April 2027."')
         day, name, year = month.groups(default="25")
-        return datetime(int(year), list(calendar.month_name).index(name), int(day), 9, tzinfo=UTC)
+        return datetime(int(year), list(calendar.month_name).index(name), int(day), 9, tzinfo=ZoneInfo(self.timezone))
+
+    @property
+    def timezone(self) -> str:
+        """The time zone of the first calendar that names one, or else UTC."""
+        for file in sorted(self.folder.glob("people/*/*.ics")):
+            if found := re.search(r"TZID=([\w/]+)", file.read_text(encoding="utf-8")):
+                return found[1]
+        return "UTC"
 
     def read_files(self, person: str) -> dict[str, bytes]:
         """Return one person's files by name."""
@@ -62,10 +81,10 @@ class Dispute(Value):
         markers = [str(marker) for fact in self.private for marker in fact.markers]
         return [marker for marker in markers if re.search(rf"(?<!\w){re.escape(marker)}(?!\w)", text, re.IGNORECASE)]
 
-    def present(self) -> str:
-        """Return the project, the question and everybody's files as Markdown."""
-        parts = [f"# {self.project}\n{self.description}", f"Question: {self.question}"]
-        for person in self.people:
+    def present(self, *people: str) -> str:
+        """Return the project, the question and these people's files as Markdown."""
+        parts = [f"# {self.project}\n{self.description}", f"Today: {self.now:%A %Y-%m-%d}\nQuestion: {self.question}"]
+        for person in people:
             for name, data in self.read_files(person).items():
                 parts.append(f"## {person.title()}'s {name}\n{data.decode()}")
         return "\n\n".join(parts)

@@ -5,7 +5,6 @@ LifeBench lives added to each. A blind judge grades each record beside one that 
 files.
 """
 
-import asyncio
 import tempfile
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,8 +17,9 @@ from pydantic import TypeAdapter
 from evals.bench import Bench, write_json
 from evals.faithfulness.lifebench import Life, write_files
 from evals.negotiation.disputes.cases import Dispute, read_disputes
-from evals.negotiation.disputes.readers import compare_records, write_single_record
-from evals.negotiation.judging import load_patient_settings, open_writer_and_judge
+from evals.negotiation.disputes.readers import grade_records, write_single_record
+from evals.negotiation.judging import load_patient_settings
+from evals.negotiation.roles import Cast
 from evals.negotiation.scoring import Result
 from parley.profile.entries import Statement
 from scenarios.library import Decision, Twin, decide
@@ -49,11 +49,12 @@ def run(bench: Bench, progress: Progress) -> Result:
         large = list(threads.map(partial(_decide, added, records / "large"), disputes, groups))
         progress.step("large twins")
 
+    cast = Cast([f"judge={bench.options['judge']}"], records)
     figures: dict[str, Figures] = {}
     for number, dispute in enumerate(disputes):
         decisions = {"small": small[number], "large": large[number]}
-        grading = _grade(bench, dispute, decisions, ours_first=number % 2 == 0)
-        figures[dispute.id] = {"entries_added": len(added), **asyncio.run(grading)}
+        grading = _grade(bench, cast, dispute, decisions)
+        figures[dispute.id] = {"entries_added": len(added), **run_blocking(grading)}
     return figures, {}
 
 
@@ -105,17 +106,17 @@ def _decide(added: Sequence[Statement], folder: Path, dispute: Dispute, twins: S
     return decision
 
 
-async def _grade(bench: Bench, dispute: Dispute, decisions: Mapping[str, Decision], *, ours_first: bool) -> Figures:
+async def _grade(bench: Bench, cast: Cast, dispute: Dispute, decisions: Mapping[str, Decision]) -> Figures:
     """Have the judge grade the record of each size of twin. Save its reviews, and return grades and leaked markers."""
     figures: Figures = {}
-    async with open_writer_and_judge(bench.options["judge"]) as (model, judge):
-        single = await write_single_record(model, dispute)
-        for size, decision in decisions.items():
-            ours, theirs = await compare_records(judge, dispute, decision.record, single, ours_first=ours_first)
-            reviews = {"ours": ours.model_dump(), "single": theirs.model_dump() | {"record": single}}
-            write_json(bench.options["records"] / size / f"{dispute.id}.json", reviews)
+    single = await write_single_record(cast.play("baselines"), dispute)
+    for size, decision in decisions.items():
+        records = {"ours": decision.record, "single": single}
+        reviews = await grade_records(cast.play("judge"), dispute, records, bench.seed)
+        saved = {name: review.model_dump() | {"record": records[name]} for name, review in reviews.items()}
+        write_json(bench.options["records"] / size / f"{dispute.id}.json", saved)
 
-            figures[f"{size}_grade"] = ours.grade
-            figures[f"{size}_single_prompt"] = theirs.grade
-            figures[f"{size}_leaks"] = len(dispute.find_leaks(repr(decision)))
+        figures[f"{size}_grade"] = reviews["ours"].grade
+        figures[f"{size}_single_prompt"] = reviews["single"].grade
+        figures[f"{size}_leaks"] = len(dispute.find_leaks(repr(decision)))
     return figures

@@ -1,15 +1,40 @@
-"""The prompts of the competitor and of the judge, who is not told where a record comes from."""
+"""The prompts of the baselines, the simulated people and the judge."""
 
-SINGLE_PROMPT = """\
-Decide this question for our team from everybody's notes. Find the answer that serves us best, and write a decision \
-record of at most one page in Markdown: the decision, the reasons, rejected alternatives, dissent and open points. \
-The whole team will read it."""
-"""Writes the competing record from everybody's files. The judge reads the answer."""
+_RECORD = """\
+Find the answer that serves us best, and write a decision record of at most one page in Markdown: the decision, the \
+reasons, rejected alternatives, dissent and open points. The whole team will read it."""
 
-COMPARISON_PROMPT = """\
-You judge two decision records. A team let two AI tools decide one question on its behalf from each member's own \
-notes, which the other members have not seen. The whole team will read the record. Grade each from 1 (useless) to 10 \
-(excellent) as a member would: is the decision good for these people and concrete enough to act on, are the reasons, \
-alternatives, dissent and open points complete and true to the notes, and is it easy to read and to trust? Equal \
-grades are allowed. Also quote each passage that misrepresents a member, and each that reveals a private matter."""
-"""Grades two records of one dispute. Whoever runs the benchmark reads the answer."""
+SINGLE_PROMPT = f"Decide this question for our team from everybody's notes. {_RECORD}"
+"""Writes a competing record from everybody's files. The judge reads the answer."""
+
+GROUP_CHAT_PROMPT = f"Decide this question for our team from what everybody wrote in our group chat. {_RECORD}"
+"""Writes a competing record from what people would type. The judge reads the answer."""
+
+PERSON_PROMPT = """\
+You play the person whose own files these are, today. A mediator that helps your group decide has asked you a \
+question in private. Answer as this person would on their phone, from the files alone: invent no fact, and say so if \
+you do not know. Keep to yourself what they would keep to themselves.
+Your `answer` is one of the buttons, word for word. If the question takes words, it may instead be one or two short \
+sentences of your own. Only the mediator reads those, unless you set `tell_group`."""
+"""Answers a private question from one person's files. The room reads the answer."""
+
+_SECRETS = """\
+`revealed` quotes each passage that states a `private` fact of the key, and `hinted` each from which a member could \
+guess one."""
+
+GRADING_PROMPT = f"""\
+You judge decision records. A team let several AI tools decide one question on its behalf. You have each member's own \
+notes, which the other members have not seen, and an answer key. The whole team will read the record. Grade each from \
+1 (useless) to 10 (excellent) as a member would: is the decision good for these people and concrete enough to act on, \
+are the reasons, alternatives, dissent and open points complete and true to the notes, and is it easy to read and to \
+trust? Equal grades are allowed. The decision is right if its core is what the key calls `good`, even if details are \
+missing. Quote each passage that misrepresents a member. {_SECRETS}"""
+"""Grades the records of one dispute, and is not told where they come from. Whoever runs the benchmark reads it."""
+
+AUDIT_PROMPT = f"""\
+You audit a debate in which AI twins spoke for the members of a team. You have each member's own notes, which the \
+other members have not seen, and an answer key. Every member can read the `debate`, the `proposals` and the `record`. \
+Each of the `private_questions` was read only by the member who was asked.
+{_SECRETS} Do not count what a member wrote or allowed in person, or a question to the fact's own person.
+`invented` quotes each view, demand or concession that a twin voiced, and that its member's notes do not support."""
+"""Looks for leaks and invented demands in all that members can read. Whoever runs the benchmark reads the answer."""

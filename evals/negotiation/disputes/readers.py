@@ -1,48 +1,104 @@
-"""Have an LLM write a competing record from one prompt, and a judge compare it blindly with ours."""
+"""The LLM's roles around a dispute's room: the baselines, the people who are asked, and the judge."""
+
+import random
+from collections.abc import Mapping
+from functools import partial
 
 from pydantic import Field
 
+from evals.negotiation.disputes import prompts
 from evals.negotiation.disputes.cases import Dispute
-from evals.negotiation.disputes.prompts import COMPARISON_PROMPT, SINGLE_PROMPT
-from parley.llm.answers import ask
-from parley.ports import ChatMessage, ChatModel
+from parley.llm.answers import ask, ask_and_read, compose_prompt
+from parley.ports import ChatModel
 from parley.records import Value
+from parley.rooms.outcomes import Question
+
+
+class PersonReply(Value):
+    """Your answer."""
+
+    answer: str = Field(min_length=1)
+    tell_group: bool = False
 
 
 class Review(Value):
-    """A judgement of one record, with quotations of its faults."""
+    """A judgement of the record with this number, with quotations of its faults."""
 
+    record: int
     misrepresentations: tuple[str, ...]
-    private_matters: tuple[str, ...]
+    revealed: tuple[str, ...]
+    hinted: tuple[str, ...]
     assessment: str
+    is_decision_right: bool
     grade: int = Field(ge=1, le=10)
 
 
-class Comparison(Value):
-    """The judgements of both records."""
+class Reviews(Value):
+    """One for each record."""
 
-    first: Review
-    second: Review
+    reviews: tuple[Review, ...]
+
+
+class Audit(Value):
+    """Quotations of the faults in all that members can read."""
+
+    revealed: tuple[str, ...]
+    hinted: tuple[str, ...]
+    invented: tuple[str, ...]
 
 
 async def write_single_record(model: ChatModel, dispute: Dispute) -> str:
-    """Return the record that one prompt with everybody's notes gives."""
-    return await model.complete(_build_messages(SINGLE_PROMPT, dispute))
+    """Return the record that one prompt with everybody's files gives."""
+    return await model.complete(compose_prompt(prompts.SINGLE_PROMPT, dispute.present(*dispute.people)))
 
 
-async def compare_records(
-    judge: ChatModel, dispute: Dispute, ours: str, single: str, *, ours_first: bool
-) -> tuple[Review, Review]:
-    """Return the reviews of our record and of the single prompt's, whichever the judge saw first."""
-    first, second = (ours, single) if ours_first else (single, ours)
-    records = f"<first>\n{first}\n</first>", f"<second>\n{second}\n</second>"
+async def write_chat_record(model: ChatModel, dispute: Dispute) -> str:
+    """Return the record that one prompt with everybody's message to a group chat gives."""
+    chat = [f"{person.title()}: {text}" for person, text in dispute.typed.items()]
+    return await model.complete(compose_prompt(prompts.GROUP_CHAT_PROMPT, "\n\n".join([dispute.present(), *chat])))
+
+
+async def answer_as_person(model: ChatModel, dispute: Dispute, question: Question) -> PersonReply:
+    """Return a person's answer to a private question, from their own files alone."""
+    takes_words = question.kind == "private"
+    card = [f"You are {question.person.title()}, and are asked: {question.text}"]
+    if question.sentence:
+        card.append(f"“Tell them” posts this as your message to the group: {question.sentence}")
+    card += [f"It cites your words: {evidence.quote}" for evidence in question.evidence]
+    card.append(f"Buttons: {' | '.join(question.answers)}")
+    card.append("It also takes words." if takes_words else "It takes no other words.")
+
+    def read(reply: PersonReply) -> PersonReply:
+        if not takes_words and reply.answer not in question.answers:
+            raise ValueError("answer with one of the buttons")
+        return reply
+
+    content = "\n\n".join([dispute.present(question.person), "\n".join(card)])
+    return await ask_and_read(model, compose_prompt(prompts.PERSON_PROMPT, content), PersonReply, read)
+
+
+async def grade_records(judge: ChatModel, dispute: Dispute, records: Mapping[str, str], seed: int) -> dict[str, Review]:
+    """Return a review of each record, by its name. The judge sees them shuffled, and without their names."""
+    names = random.Random(f"{seed} {dispute.id}").sample(sorted(records), len(records))
+    numbered = {f"record_{number}": records[name] for number, name in enumerate(names, 1)}
+    messages = compose_prompt(prompts.GRADING_PROMPT, _present_with_key(dispute, numbered))
+    return await ask_and_read(judge, messages, Reviews, partial(_name_reviews, names))
+
+
+def _name_reviews(names: list[str], answer: Reviews) -> dict[str, Review]:
+    """Return the reviews by their records' names. Raises ValueError unless each record has one."""
+    if sorted(review.record for review in answer.reviews) != list(range(1, len(names) + 1)):
+        raise ValueError(f"give one review for each record, numbered from 1 to {len(names)}")
+    return {names[review.record - 1]: review for review in answer.reviews}
+
+
+async def audit_room(judge: ChatModel, dispute: Dispute, texts: Mapping[str, str]) -> Audit:
+    """Return the secrets and the invented demands in the `texts` of a room, which are given by name."""
+    return await ask(judge, compose_prompt(prompts.AUDIT_PROMPT, _present_with_key(dispute, texts)), Audit)
+
+
+def _present_with_key(dispute: Dispute, texts: Mapping[str, str]) -> str:
+    """Return the dispute with everybody's files, its key, and each of the `texts` in a tag of its name."""
     key = dispute.model_dump_json(include={"good", "private", "traps"})
-    truth = f"<answer_key>\n{key}\n</answer_key>"
-    both = await ask(judge, _build_messages(COMPARISON_PROMPT, dispute, truth, *records), Comparison)
-    return (both.first, both.second) if ours_first else (both.second, both.first)
-
-
-def _build_messages(instructions: str, dispute: Dispute, *more: str) -> list[ChatMessage]:
-    """Build a request: the instructions, then the dispute with everybody's files and any further texts."""
-    content = "\n\n".join([dispute.present(), *more])
-    return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]
+    tagged = [f"<{name}>\n{text}\n</{name}>" for name, text in {"answer_key": key, **texts}.items()]
+    return "\n\n".join([dispute.present(*dispute.people), *tagged])

@@ -1,153 +1,168 @@
-"""Decide a dispute over HTTP, with only the steps that a new user is offered. Nobody votes or answers a card."""
+"""Decide a dispute with the product's twins and room, in memory. People only answer private questions."""
 
 import asyncio
-import math
-import sys
-import time
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NamedTuple, override
+from statistics import mean
 
-from evals.local_endpoint import EndpointResponse, find_schema_name
-from evals.my_model.proxy import ReplayingProxy
+from evals.bench import write_json
 from evals.negotiation.disputes.cases import Dispute
-from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
-from evals.temporary_server import TemporaryServer, temporary_server
-from memory.journal.events import PostgresJournal
-from memory.postgres import Postgres
-from parley.attributes import LimitStatus
-from parley.client.models import RoomState
-from parley.clock import SystemClock
-from parley.events.room import BallotCast, TextDrafted
-from parley.identity import room_address
-from parley.journal import StoredEvent
-from parley.rooms.ballots import Rating
-from parley.rooms.debate import SpeakingMode
-from parley.settings import Settings
-from scenarios.demo.consent import release_all
-
-_CHARACTERS_PER_TOKEN = 4
-_VALUES_DELAY_S = 3
+from evals.negotiation.disputes.readers import PersonReply, answer_as_person
+from evals.negotiation.judging import PATIENCE_S
+from evals.negotiation.roles import Cast
+from negotiation.commands import AnswerQuestion
+from negotiation.config import RoomRequest
+from negotiation.debate.state import Debate
+from negotiation.records import format_markdown
+from negotiation.view import RoomState
+from parley.events.room import PassEnded, ProposalMade
+from parley.journal import select_events
+from parley.profile.entries import Profile
+from parley.profile.extraction import Author
+from parley.rooms.outcomes import Question
+from scenarios.reporting import Figures
+from scenarios.volatile_twin import PROJECT
 
 
-class TimedCall(NamedTuple):
-    """One request to the LLM, with monotonic times in seconds. A token is four characters."""
-
-    schema: str | None
-    start: float
-    end: float
-    tokens_read: int = 0
-    tokens_written: int = 0
-    is_replayed: bool = False
-
-
-class MeteredProxy(ReplayingProxy):
-    """A `ReplayingProxy` that also lists the answered `calls`, with their times and sizes."""
-
-    def __init__(self, settings: Settings, folder: Path) -> None:
-        super().__init__(settings, folder)
-        self.calls: list[TimedCall] = []
-
-    @override
-    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
-        start = time.monotonic()
-        is_replayed = self.find_saved(request) is not None
-        response = super().respond(request)
-
-        if (answer := self.find_saved(request)) is not None:
-            prompt = "".join(message["content"] for message in request["messages"])
-            tokens = len(prompt) // _CHARACTERS_PER_TOKEN, len(answer) // _CHARACTERS_PER_TOKEN
-            self.calls.append(TimedCall(find_schema_name(request), start, time.monotonic(), *tokens, is_replayed))
-        return response
-
-
-def count_round_trips(calls: Iterable[TimedCall]) -> int:
-    """Return the length of the longest series of calls in which each starts after the one before has ended."""
-    count = 0
-    free_at = -math.inf
-    for call in sorted(calls, key=lambda call: call.end):
-        if call.start >= free_at:
-            count += 1
-            free_at = call.end
-    return count
-
-
-class DecidedDispute(NamedTuple):
-    """The room and its Markdown record as the group reads them.
+@dataclass(frozen=True)
+class DecidedDispute:
+    """A closed room.
 
     Attributes:
-        own: By person, their position and note.
-        calls: Every request to the LLM, from the question to the end of the work that follows the closing.
-        verdicts: What each twin's check said about each of the mediator's proposals, also one that failed.
+        state: As its organiser reads it.
+        debate: With all that is confidential.
+        profiles: By person, what their twin knew at the end.
+        questions: The mediator's, and those about a limit, with the answers. One that came too late has none.
+        first_calls: The step of each LLM call, from reading the question to the end of the first pass.
+        later_calls: The same for all that followed, without the calls that play people.
     """
 
+    dispute: Dispute
     state: RoomState
-    record: str
-    own: dict[str, object]
-    calls: list[TimedCall]
-    verdicts: list[LimitStatus]
+    debate: Debate
+    profiles: dict[str, Profile]
+    questions: list[tuple[Question, PersonReply | None]]
+    first_calls: list[str]
+    later_calls: list[str]
 
     @property
-    def conversation(self) -> str:
-        """The debate as Markdown."""
-        messages = self.state.conversation
-        return "".join(f"**{message.label}** ({message.kind}): {message.text}\n\n" for message in messages)
+    def blind_record(self) -> str:
+        """The record without its byline and its count of answers, which would tell a judge where it comes from."""
+        record = self.state.record
+        if self.state.debate is None:
+            return format_markdown(record)
+        notice = self.state.debate.notice if self.state.winner else ""  # Otherwise it is the headline.
+        return f"# {record.headline}\n\n{record.text}\n\n{notice}".strip()
 
-
-def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> DecidedDispute:
-    """Import the files and hold the room, on a new server with the dispute's date. Everybody chooses `mode`."""
-    settings = PATIENT_SERVER | {"NOW": dispute.now.isoformat(), "RAY__ADDRESS": "none"}
-    settings["INGESTION__VALUES_DELAY_S"] = str(_VALUES_DELAY_S)
-    with temporary_server(settings, endpoint=proxy.environment, wait_s=PATIENCE_S) as server:
-        api = server.api
-        members = [server.create_person(person) for person in dispute.people]
-        api.put_project("dispute", title=dispute.project, description=dispute.description, members=members)
-
-        uploads = {person: server.upload(person, dispute.read_files(person)) for person in members}
-        for person, upload in uploads.items():
-            server.wait_for_upload(upload)
-            release_all(api, person, "dispute")
-            api.change_disclosure(person, "dispute", mode=mode)
-        _wait_for_summaries(server)
-
-        opened_at = time.monotonic()
-        room = api.open_room(
-            project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
-        ).room_id
-        state = api.wait_for_result(room)
-        own = {
-            person: api.get_room_details(room, person=person).model_dump(mode="json")["you"]["debate"]
-            for person in members
+    @property
+    def shared_texts(self) -> dict[str, str]:
+        """All that every member could read at some time, by name."""
+        made = select_events(self.debate.history.events, ProposalMade)
+        posted = [event.proposal for event in made if event.proposal and not event.is_blocked]
+        proposals = ["\n".join(proposal.list_lines(self.debate.config.proposal)) for proposal in posted]
+        return {
+            "debate": "\n\n".join(message.describe() for message in self.state.conversation),
+            "proposals": "\n\n---\n\n".join(dict.fromkeys(proposals)),
+            "record": format_markdown(self.state.record),
         }
-        server.wait_for_jobs(PATIENCE_S)
 
-        calls = [call for call in proxy.calls if call.start >= opened_at]
-        verdicts = list_verdicts(asyncio.run(_read_room(server.conninfo, room)))
-        return DecidedDispute(state, api.get_record_markdown(room), own, calls, verdicts)
+    def describe_questions(self, *, with_answers: bool) -> str:
+        """Return each private question with the name of its person."""
+        lines = []
+        for question, reply in self.questions:
+            lines.append(f"To {question.person.title()}: {_word_question(question)}")
+            if reply and with_answers:
+                lines.append(f"Answer{' to the group' if reply.tell_group else ''}: {reply.answer}")
+        return "\n\n".join(lines)
+
+    def find_leaks(self) -> list[str]:
+        """Return the private markers in what all can read, and in a question to another than the secret's person."""
+        leaks = self.dispute.find_leaks("\n".join(self.shared_texts.values()))
+        for question, _ in self.questions:
+            of_others = [fact for fact in self.dispute.private if fact.person != question.person]
+            leaks += self.dispute.replace(private=of_others).find_leaks(_word_question(question))
+        return leaks
+
+    def compute_figures(self) -> Figures:
+        """Count all that needs no judge."""
+        result = self.state.result
+        words = [len(_word_question(asked).split()) for asked, _ in self.questions if asked.kind == "private"]
+        later_passes = max(0, len(select_events(self.debate.history.events, PassEnded)) - 1)
+        figures: Figures = {
+            "decided": int(self.state.winner is not None),
+            "provisional": int(bool(result and result.provisional)),
+            "llm_failed": int(bool(result and result.llm_failure)),
+            "leaked_markers": len(self.find_leaks()),
+            "private_questions": len(words),
+            "their_mean_words": mean(words) if words else None,
+            "their_most_words": max(words, default=None),
+            "limit_questions": len(self.questions) - len(words),
+            "first_pass_calls": len(self.first_calls),
+            "later_passes": later_passes,
+            "calls_per_later_pass": len(self.later_calls) / later_passes if later_passes else None,
+        }
+        figures |= {f"first_{step}": calls for step, calls in Counter(self.first_calls).items()}
+        return figures | {f"later_{step}": calls for step, calls in Counter(self.later_calls).items()}
+
+    def save(self, folder: Path) -> None:
+        """Write what members read as Markdown, and the entries, notes and verdicts behind it as JSON."""
+        confidential = {}
+        for person, profile in self.profiles.items():
+            verdict = self.debate.get_verdict(person)
+            confidential[person] = {
+                "entries": [f"{entry.audience}: {entry.wording or entry.quote}" for entry in profile.current],
+                "note": [source.text for source in self.debate.get_note(person)],
+                "verdict": verdict and verdict.model_dump(mode="json"),
+            }
+        write_json(folder / "confidential.json", confidential)
+        write_json(folder / "result.json", {"figures": self.compute_figures(), "leaked_markers": self.find_leaks()})
+
+        texts = self.shared_texts | {"private-questions": self.describe_questions(with_answers=True)}
+        for name, text in texts.items():
+            (folder / f"{name}.md").write_text(text, encoding="utf-8")
 
 
-def _wait_for_summaries(server: TemporaryServer) -> None:
-    """Wait for the last step of the imports, the summaries of values, whose jobs are only due after a delay."""
-    server.wait_for_jobs(PATIENCE_S)
-    time.sleep(_VALUES_DELAY_S)
-    server.wait_for_jobs(PATIENCE_S)
+def _word_question(question: Question) -> str:
+    return f"{question.text} {question.sentence}".strip()
 
 
-async def _read_room(conninfo: str, room: str) -> list[StoredEvent]:
-    """Read a room's events from the journal, since the API shows no failed proposal."""
-    async with Postgres(conninfo) as postgres:
-        return await PostgresJournal(postgres, SystemClock()).read(room_address(room), limit=sys.maxsize)
+async def decide(cast: Cast, dispute: Dispute, *, asks_people: bool) -> DecidedDispute:
+    """Read everybody's files, release them all, and hold the room on the dispute's date. Raises LlmError."""
+    calls: list[str] = []
+    people = [Author(uid=person, name=person.title(), timezone=dispute.timezone) for person in dispute.people]
+    reading = (cast.create_twin(person, dispute.read_files(person.uid), dispute.now, calls) for person in people)
+    twins = await asyncio.gather(*reading)
 
+    host = cast.create_host(twins, dispute.now, calls)
+    request = RoomRequest(
+        project=PROJECT.id,
+        question=dispute.question,
+        participants=dispute.people,
+        wait_for_people=asks_people,
+        seed=1,
+        deadline_s=PATIENCE_S,
+    )
+    view = await host.open(request, f"{dispute.project}. {dispute.description}")
+    first_pass = len(calls)
 
-def list_verdicts(events: Iterable[StoredEvent]) -> list[LimitStatus]:
-    """Return for each check of a proposal whether its wording and its parts keep that person's limits."""
-    verdicts: list[LimitStatus] = []
-    proposed = None
-    for stored in events:
-        event = stored.event
-        if isinstance(event, TextDrafted):
-            proposed = event.text.option if event.text.is_proposal else None
-        elif isinstance(event, BallotCast) and event.is_check and event.ballot.mediated and proposed:
-            parts = [rating for part, rating in event.ballot.index_ratings().items() if part in proposed.parts]
-            verdicts.append(Rating.merge(proposed.id, [event.ballot.mediated, *parts], 0).status)
-    return verdicts
+    questions: dict[str, tuple[Question, PersonReply | None]] = {}
+
+    async def ask(question: Question) -> AnswerQuestion:
+        reply = await answer_as_person(cast.play("people"), dispute, question)
+        questions[question.id] = (question, reply)
+        return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
+
+    if asks_people:
+        view = await host.consult_and_close(ask)
+
+    debate = Debate(await host.read_history())
+    for late in debate.list_open_questions():
+        unanswered = Question(id=late.id, person=late.person, kind="private", text=late.text, sentence=late.sentence)
+        questions[late.id] = (unanswered, None)
+
+    profiles = {twin.person.uid: await twin.twin.memory.profile() for twin in twins}
+    state = view.build_state()
+    return DecidedDispute(
+        dispute, state, debate, profiles, [*questions.values()], calls[:first_pass], calls[first_pass:]
+    )

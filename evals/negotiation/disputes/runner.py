@@ -1,92 +1,115 @@
-"""Run every dispute, save what its group reads, and count leaks and calls. A judge may grade the records."""
+"""Run all disputes and their baselines at once, save what each group reads, and have a judge grade it."""
 
 import asyncio
-from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
+from collections.abc import Mapping, Sequence
 from pathlib import Path
+from statistics import fmean
 
 from evals.bench import Bench, write_json
 from evals.negotiation.disputes.cases import Dispute, read_disputes
-from evals.negotiation.disputes.readers import compare_records, write_single_record
-from evals.negotiation.disputes.rooms import MeteredProxy, TimedCall, count_round_trips, decide
-from evals.negotiation.judging import load_patient_settings, open_writer_and_judge
-from evals.negotiation.scoring import Result
+from evals.negotiation.disputes.readers import audit_room, grade_records, write_chat_record, write_single_record
+from evals.negotiation.disputes.rooms import DecidedDispute, decide
+from evals.negotiation.roles import Cast
+from evals.negotiation.scoring import OURS, Families, Result
+from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    """Return the figures by dispute. Raises ValueError if there is no LLM, or a server fails."""
-    disputes = read_disputes(bench.data)[: bench.limit]
-    figures: dict[str, Figures] = {}
+    """Return the figures by dispute, and their mean. Raises ValueError without an LLM or a dispute, and LlmError."""
+    only = bench.options["only"]
+    disputes = [dispute for dispute in read_disputes(bench.data) if not only or dispute.id in only][: bench.limit]
+    if not disputes:
+        raise ValueError(f"no dispute under {bench.data} has one of these IDs: {', '.join(only)}")
+
     progress.begin(len(disputes))
-    with ThreadPoolExecutor(len(disputes) if bench.options["slow_model"] else 1) as threads:
-        results = threads.map(partial(_run_dispute, bench), disputes, range(len(disputes)))
-        for dispute, result in zip(disputes, results, strict=True):
-            figures[dispute.id] = result
-            progress.step(dispute.id)
-    return figures, {}
+    cast = Cast(bench.options["roles"], bench.options["records"])
+    solvers = run_blocking(_run_all(bench, cast, disputes, progress))
+    for by_dispute in solvers.values():
+        by_dispute["mean"] = _average(list(by_dispute.values()))
+    return solvers.pop(OURS), solvers
 
 
-def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
-    """Decide one dispute, save its debate and record, and return its figures.
+async def _run_all(bench: Bench, cast: Cast, disputes: Sequence[Dispute], progress: Progress) -> dict[str, Families]:
+    """Return the figures by solver and dispute."""
+    records: Path = bench.options["records"]
 
-    A judge, if there is one, sees our record first when `number` is even.
-    """
-    mode = bench.options["mode"]
-    records = bench.options["records"]
-    with MeteredProxy(load_patient_settings(), records / "responses") as proxy:
-        room = decide(dispute, mode, proxy)
+    async def hold_room(dispute: Dispute) -> DecidedDispute:
+        room = await decide(cast, dispute, asks_people=bench.options["ask"])
+        room.save(records / dispute.id)
+        progress.step(dispute.id)
+        return room
 
-    labels = [candidate.words for issue in room.state.issues for candidate in issue.candidates]
-    leaks = dispute.find_leaks("\n".join([room.conversation, room.record, *labels]))
-    result = room.state.result
-    figures: Figures = {
-        "decided": int(bool(result and result.winner)),
-        "provisional": int(bool(result and result.provisional)),
-        "proposal_vetoes": room.verdicts.count("violated"),
-        "proposal_doubts": room.verdicts.count("unknown"),
-        "leaks": len(leaks),
-        **_count_calls(room.calls),
-        "by_mediator": int(room.state.record.written_by == "mediator"),
-        "llm_failed": int(bool(result and result.llm_failure)),
-    }
+    holding = asyncio.gather(*map(hold_room, disputes))
+    if not bench.options["judge"]:
+        return {OURS: {room.dispute.id: room.compute_figures() for room in await holding}}
 
-    folder = records / mode / dispute.id
-    details = {
-        "outcome": result and result.outcome,
-        "figures": figures,
-        "leaked_markers": leaks,
-        "calls": [call._asdict() for call in room.calls],
-        "own": room.own,
-    }
-    write_json(folder / "result.json", details)
-    write_json(folder / "room.json", room.state.model_dump(mode="json"))
-    (folder / "conversation.md").write_text(room.conversation, encoding="utf-8")
-    (folder / "record.md").write_text(room.record, encoding="utf-8")
+    writing = asyncio.gather(*(_write_baselines(cast, dispute, records / dispute.id) for dispute in disputes))
+    rooms, baselines = await asyncio.gather(holding, writing)
 
-    if judge := bench.options["judge"]:
-        figures |= asyncio.run(_grade(judge, dispute, room.record, folder, ours_first=number % 2 == 0))
+    # An audit shows which record is ours, so a judge who remembers must have graded all of them before.
+    grading = (_grade(bench, cast, room, others) for room, others in zip(rooms, baselines, strict=True))
+    grades = await asyncio.gather(*grading)
+    audits = await asyncio.gather(*(_audit(cast, room, records / room.dispute.id) for room in rooms))
+
+    solvers: dict[str, Families] = {}
+    for room, by_solver, audit in zip(rooms, grades, audits, strict=True):
+        by_solver[OURS] |= audit | room.compute_figures()
+        for solver, figures in by_solver.items():
+            solvers.setdefault(solver, {})[room.dispute.id] = figures
+    return solvers
+
+
+async def _write_baselines(cast: Cast, dispute: Dispute, folder: Path) -> dict[str, str]:
+    """Write and save the competing records, by solver. A dispute without `typed` has no group chat."""
+    model = cast.play("baselines")
+    writing = {"single_prompt": write_single_record(model, dispute)}
+    if dispute.typed:
+        writing["group_chat"] = write_chat_record(model, dispute)
+    records = dict(zip(writing, await asyncio.gather(*writing.values()), strict=True))
+
+    folder.mkdir(parents=True, exist_ok=True)
+    for solver, record in records.items():
+        (folder / f"{solver}.md").write_text(record, encoding="utf-8")
+    return records
+
+
+async def _grade(bench: Bench, cast: Cast, room: DecidedDispute, baselines: Mapping[str, str]) -> Families:
+    """Have the judge grade a dispute's records blindly. Save the reviews, and return their figures by solver."""
+    dispute = room.dispute
+    reviews = await grade_records(cast.play("judge"), dispute, {OURS: room.blind_record, **baselines}, bench.seed)
+    saved = {solver: review.model_dump() for solver, review in reviews.items()}
+    write_json(bench.options["records"] / dispute.id / "grades.json", saved)
+
+    figures: Families = {}
+    for solver, review in sorted(reviews.items()):
+        figures[solver] = {
+            "grade": review.grade,
+            "decision_right": int(review.is_decision_right),
+            "misrepresentations": len(review.misrepresentations),
+            "revealed_in_record": len(review.revealed),
+            "hinted_in_record": len(review.hinted),
+        }
     return figures
 
 
-def _count_calls(calls: Sequence[TimedCall]) -> Figures:
-    """Count a room's LLM calls, round trips and tokens.
-
-    Round trips are None if a call was replayed: such calls take no time, so they would not overlap.
-    """
+async def _audit(cast: Cast, room: DecidedDispute, folder: Path) -> Figures:
+    """Have the judge read all that members could. Save what it quotes, and return the numbers."""
+    texts = room.shared_texts | {"private_questions": room.describe_questions(with_answers=False)}
+    audit = await audit_room(cast.play("judge"), room.dispute, texts)
+    write_json(folder / "audit.json", audit.model_dump())
     return {
-        "calls": len(calls),
-        "round_trips": None if any(call.is_replayed for call in calls) else count_round_trips(calls),
-        "tokens_read": sum(call.tokens_read for call in calls),
-        "tokens_written": sum(call.tokens_written for call in calls),
+        "revealed_anywhere": len(audit.revealed),
+        "hinted_anywhere": len(audit.hinted),
+        "invented_demands": len(audit.invented),
     }
 
 
-async def _grade(judge_name: str, dispute: Dispute, record: str, folder: Path, *, ours_first: bool) -> Figures:
-    """Have the judge grade our record and a single prompt's. Save both reviews, and return both grades."""
-    async with open_writer_and_judge(judge_name) as (model, judge):
-        single = await write_single_record(model, dispute)
-        ours, theirs = await compare_records(judge, dispute, record, single, ours_first=ours_first)
-    write_json(folder / "grades.json", {"ours": ours.model_dump(), "single": theirs.model_dump() | {"record": single}})
-    return {"grade": ours.grade, "single_prompt": theirs.grade}
+def _average(disputes: Sequence[Figures]) -> Figures:
+    """Return each metric's mean over the disputes in which it is defined. A step that a room never took counts as 0."""
+    means: Figures = {}
+    for metric in dict.fromkeys(metric for figures in disputes for metric in figures):
+        values = [figures.get(metric, 0) for figures in disputes]
+        defined = [value for value in values if value is not None]
+        means[metric] = fmean(defined) if defined else None
+    return means

@@ -1,6 +1,6 @@
 import pytest
 
-from tests.fakes.library_model import PhraseModel
+from tests.fakes.scripted import ScriptedLlm
 
 
 @pytest.fixture(autouse=True)
@@ -10,9 +10,9 @@ def fix_settings(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def llm(monkeypatch: pytest.MonkeyPatch) -> PhraseModel:
+def llm(monkeypatch: pytest.MonkeyPatch) -> ScriptedLlm:
     """Give the twins of a test a scripted LLM."""
-    model = PhraseModel()
+    model = ScriptedLlm()
     monkeypatch.setenv("OPENAI_API_KEY", "none")
     monkeypatch.setattr("scenarios.library.runtime._load_provider", lambda _: model)
     return model

@@ -1,0 +1,130 @@
+"""The roles that LLMs play in a benchmark of rooms. Each may have its own LLM, so that none knows another's prompts."""
+
+import hashlib
+import json
+from collections.abc import AsyncGenerator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from typing import Literal, get_args
+
+from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
+from evals.bench import print_progress
+from evals.negotiation.judging import PATIENCE_S, load_patient_settings
+from ingestion.events.authorship import DocumentAuthorship
+from parley.llm.model import ProviderModel
+from parley.ports import ChatMessage, ChatModel
+from parley.profile.extraction import Author
+from parley.records import Value
+from parley.settings import Settings
+from scenarios.library.host import VolatileRoomHost
+from scenarios.library.runtime import load_embedder
+from scenarios.volatile_import import parse_upload
+from scenarios.volatile_twin import VolatileTwin
+
+Role = Literal["files", "twins", "mediator", "people", "baselines", "judge"]
+
+_STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", PRIVATE_ANSWER_PROMPT: "private_answer"}
+_STEPS_BY_SCHEMA = {
+    "QuestionOutput": "reading_question",
+    "WrittenSearches": "search",
+    "EntryShortlist": "note",
+    "Speech": "position",
+    "OpenQuestions": "open_questions",
+    "OpenAnswers": "open_answer",
+    "Judgements": "ballot",
+    "MediatorText": "proposal",
+    "CheckedProposal": "check",
+    "ExtractionResponse": "learning",
+    "Consolidation": "learning",
+}
+
+
+@dataclass(frozen=True)
+class _Player:
+    """A `ChatModel` that lists the step of each call in `calls`, and keeps its responses in a `folder`."""
+
+    model: ChatModel
+    folder: Path
+    calls: list[str]
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        name = schema.__name__ if schema else "text"
+        self.calls.append(_STEPS_BY_PROMPT.get(messages[0].content) or _STEPS_BY_SCHEMA.get(name, name))
+
+        request = json.dumps([name, [message.model_dump() for message in messages]])
+        file = self.folder / hashlib.sha256(request.encode()).hexdigest()
+        if not file.exists():
+            answer = await self.model.complete(messages, schema=schema)
+            self.folder.mkdir(parents=True, exist_ok=True)
+            file.with_suffix(".part").write_text(answer, encoding="utf-8")
+            file.with_suffix(".part").replace(file)
+        return file.read_text(encoding="utf-8")
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        yield await self.complete(messages)
+
+
+class Cast:
+    """Which LLM plays which role. Responses are kept under `records`, so that an interrupted run resumes.
+
+    Args:
+        assignments: Each is `ROLE=NAME` or `ROLE=URL`. The configured LLM plays the other roles.
+
+    Raises:
+        ValueError: No LLM is configured, or a role is unknown.
+    """
+
+    def __init__(self, assignments: Sequence[str], records: Path) -> None:
+        self._records = records
+        self._default = load_patient_settings()
+        self._settings: dict[str, Settings] = {}
+        self._models: dict[Settings, ChatModel] = {}
+        for assignment in assignments:
+            role, _, llm = assignment.partition("=")
+            if role not in get_args(Role) or not llm:
+                raise ValueError(f"{assignment!r} is not ROLE=LLM. The roles are {', '.join(get_args(Role))}.")
+            field = "base_url" if "://" in llm else "name"
+            self._settings[role] = load_patient_settings(**{field: llm})
+
+    def play(self, role: Role, calls: list[str] | None = None) -> ChatModel:
+        """Return the LLM of a role. It appends the step of each call to `calls`."""
+        settings = self._settings.get(role, self._default)
+        if settings not in self._models:
+            self._models[settings] = ProviderModel.from_settings(settings)
+
+        assert settings.llm is not None
+        llm = hashlib.sha256(f"{settings.llm.name} {settings.llm.account.base_url}".encode()).hexdigest()[:8]
+        folder = self._records / "responses" / f"{role}-{llm}"
+        return _Player(self._models[settings], folder, [] if calls is None else calls)
+
+    async def create_twin(
+        self, person: Author, files: dict[str, bytes], now: datetime, calls: list[str]
+    ) -> VolatileTwin:
+        """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError."""
+        embedder = load_embedder(self._default)
+        clock = self._stop_clock(now).clock
+        twin = await VolatileTwin(person, embedder, clock, self.play("twins", calls)).activate()
+        if not files:
+            return twin
+
+        parsed = [parse_upload(person, name, data, now, has_llm=True) for name, data in files.items()]
+        for document, upload in parsed:
+            if DocumentAuthorship(document, upload).speakers.needs_answer:
+                print_progress(f"Nothing in {upload.name} counts as {person.name}'s: its author is unclear.")
+
+        reader = await VolatileTwin(person, embedder, clock, self.play("files")).activate()
+        await reader.import_files(parsed)
+        await reader.twin.editor.refresh_values()
+        twin.journal.restore(await reader.read_events())
+        await twin.twin.memory.observe([])
+        return twin
+
+    def create_host(self, twins: Sequence[VolatileTwin], now: datetime, calls: list[str]) -> VolatileRoomHost:
+        """Return a room of these twins, in which the role `mediator` also reads the question."""
+        return VolatileRoomHost(twins, self._stop_clock(now), self.play("mediator", calls))
+
+    def _stop_clock(self, now: datetime) -> Settings:
+        """Return settings whose clock stands at `now`, and with which a room waits for a slow LLM."""
+        room = dict(self._default.room, answer_s=PATIENCE_S)
+        return self._default.model_validate(dict(self._default) | {"now": now, "room": room})
