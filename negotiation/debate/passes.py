@@ -268,8 +268,7 @@ class Pass:
             events += build_check_events(review.checks)
         if review.proposal and not is_blocked:
             events.append(MessageWritten(message=announce(review.proposal)))
-        known = self._debate.questions
-        events += [PersonAsked(question=asked) for asked in review.questions if asked.id not in known]
+        events += [PersonAsked(question=asked) for asked in review.questions]
         await self.journal.write(*events)
 
     # 5. Objections

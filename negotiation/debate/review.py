@@ -23,7 +23,7 @@ class Review:
 
     Attributes:
         proposal: Without the struck lines of its explanation. None if there was none, or its decision was struck.
-        questions: Those to people that nobody struck.
+        questions: Those to people that are new, and that nobody struck.
         checks: By person ID.
         setback: Set if the mediator has to revise.
     """
@@ -70,7 +70,8 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     for asked in move.to_people:  # A person may be reminded of their own confidence.
         struck.update(_find_copied(debate, briefing, [_word_question(asked)], reader=asked.person))
 
-    questions = [asked for asked in move.to_people if _word_question(asked) not in struck]
+    new = [asked for asked in move.to_people if asked.id not in debate.questions]
+    questions = [asked for asked in new if _word_question(asked) not in struck]
     if move.proposal is None:
         return Review(None, questions, checks, None if questions else Setback(struck=sorted(struck)))
 

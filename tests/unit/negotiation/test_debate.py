@@ -175,6 +175,17 @@ async def test_a_permission_posts_the_sentence_and_the_mediator_then_proposes():
     assert await room.list_said() == ["Ana: I keep bees.", "The mediator: We have pizza."]
 
 
+async def test_a_mediator_that_only_repeats_an_answered_question_has_to_propose():
+    repeated = Move(to_people=[BEES])
+    room = DebateHarness(ScriptedMediator([repeated, repeated, PIZZA]), Debater("ana"), Debater("ben"))
+    await room.run()
+    await room.send(AnswerQuestion("ana", "q1", "I would rather not say"))
+    await room.pause()
+
+    assert [briefing.must_propose for briefing in room.mediator.briefings] == [False, False, True]
+    assert await room.list_said() == ["The mediator: We have pizza."]
+
+
 async def test_an_answer_in_words_is_confidential_and_a_refused_question_is_not_repeated():
     other = PrivateQuestion(id="q2", person="ben", text="Could you drive?")
     mediator = ScriptedMediator([Move(PIZZA, [BEES, other])])
