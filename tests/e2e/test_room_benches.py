@@ -64,7 +64,7 @@ def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEnd
     (tmp_path / "data/dispute.yaml").write_text(DISPUTE)
     moves = [
         Move(ask_people={"Ana": ("May I tell them?", PERMISSION)}),
-        Move("Sell, and move the bees", when=f"Ana: {PERMISSION}"),
+        Move("Sell, and move the bees", when="(see the debate)"),
     ]
     llm.play(Scenario(sentences={"I need a kidney.": entry("like", "selling soon")}, moves=moves))
 

@@ -10,7 +10,7 @@ QUESTION = "Pizza or sushi?"
 PERMISSION = "I have a voucher."
 ASKS_FIRST = [
     Move(ask_people={"Ana": ("May I tell them?", PERMISSION)}),
-    Move("Sushi, on the voucher", when=f"Ana: {PERMISSION}", picks=["Sushi"]),
+    Move("Sushi, on the voucher", when="(see the debate)", picks=["Sushi"]),
 ]
 
 
