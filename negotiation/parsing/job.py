@@ -11,7 +11,9 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.parsing.refusals import require_question
 from negotiation.parsing.verification import restore_written_values
 from parley.errors import LlmError
+from parley.issues.yes_no import YesNoIssue
 from parley.llm.job import Job
+from parley.options import Candidate
 from parley.ports import ChatModel
 
 
@@ -37,6 +39,15 @@ class _LlmParser(QuestionParser):
                 raise
         # The planner has said what to vote on. Code adds the times and prices.
         return await OfflineQuestionParser().parse(request)
+
+
+class PlanParser(QuestionParser):
+    """Stands in for the parser: a plan asks only whether to adopt it, and its room reads the facts of each version."""
+
+    @override
+    async def parse(self, request: ParseRequest) -> ParsedQuestion:
+        issue = YesNoIssue(name="plan", subject=Candidate(id="plan", label=request.question))
+        return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by="model")
 
 
 async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:

@@ -18,8 +18,7 @@ from negotiation.debate.mediator_llm import build_mediator
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.journal import RoomJournal
-from negotiation.parsing.interface import ParsedQuestion
-from negotiation.parsing.job import build_parser
+from negotiation.parsing.job import PlanParser, build_parser
 from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
@@ -181,12 +180,9 @@ class VolatileRoomHost:
             model=settings.llm.name if settings.llm else None,
         )
 
-        if is_plan:
-            no_options = ParsedQuestion(issues=(), timezone=environment.timezone, parsed_by="model")
-            return build_room_config(request, environment, no_options).replace(is_plan=True)
-
-        parsed = await build_parser(self._model).parse(make_parse_request(request, environment))
-        return build_room_config(request, environment, parsed).replace(paired_draws=True)
+        parser = PlanParser() if is_plan else build_parser(self._model)
+        parsed = await parser.parse(make_parse_request(request, environment))
+        return build_room_config(request, environment, parsed).replace(is_plan=is_plan, paired_draws=True)
 
     async def _settle(self) -> RoomView:
         """Let the twins read what their people have said, run the room until it has counted all, and return it."""

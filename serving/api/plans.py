@@ -1,18 +1,16 @@
 """A planner's plan: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
 
 from functools import partial
-from typing import Self, override
+from typing import Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.job import PlanParser
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, Title, fit_title
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.issues.yes_no import YesNoIssue
-from parley.options import Candidate
 from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, check_deadline
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
@@ -153,19 +151,10 @@ async def _configure_plan(body: PlanIn, services: Services, room: str) -> RoomCo
     people = body.participants or (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
     if services.adapters.model:
-        config = await configure_room(room, request.replace(mode="debate"), _WholePlan(), services)
+        config = await configure_room(room, request.replace(mode="debate"), PlanParser(), services)
         return config.replace(is_plan=True, read_by="planner")
 
     if body.text.strip():
         raise RequestError("Reading a plan's text needs an LLM.", 422, "Give its points as `items` instead.")
     poll = request.replace(issues=[item.to_issue() for item in body.items], wait_for_people=True)
     return await configure_room(room, poll, services.parser, services)
-
-
-class _WholePlan(QuestionParser):
-    """Stands in for the parser: a plan asks only whether to adopt it, and its room reads the facts of each version."""
-
-    @override
-    async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        issue = YesNoIssue(name="plan", subject=Candidate(id="plan", label=request.question))
-        return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by="model")
