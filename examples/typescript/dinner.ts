@@ -1,7 +1,7 @@
-// Two people upload a note each, and their twins choose dinner.
+// Two people upload a note each, their twins choose dinner, and with an LLM they agree to the proposal.
 
 import createClient from "openapi-fetch";
-import type { BodyUploadUploadPost, Problem, paths } from "../../out/api.js";
+import type { BodyUploadUploadPost, Problem, RoomReport, paths } from "../../out/api.js";
 
 declare const process: { argv: string[] };
 
@@ -29,6 +29,11 @@ async function createTwin(uid: string, name: string, note: string): Promise<void
   }
 }
 
+async function readRoom(id: string): Promise<RoomReport> {
+  const room = unwrap(await api.GET("/rooms/{id}", { params: { path: { id }, query: { wait_s: 50 } } }));
+  return room.status === "counting" ? readRoom(id) : room;
+}
+
 await createTwin("tess", "Tess", "I love pizza.");
 await createTwin("theo", "Theo", "I like pizza. I hate sushi.");
 
@@ -43,10 +48,22 @@ const project = "supper-club";
 const members = ["tess", "theo"];
 unwrap(await api.PUT("/projects/{id}", { params: { path: { id: project } }, body: { title: "Supper club", members } }));
 const question = "Pizza or sushi?";
-const { room_id: id } = unwrap(await api.POST("/rooms", { body: { project, question, participants: members } }));
+const { room_id: id } = unwrap(await api.POST("/rooms", { body: { project, question, wait_for_people: true } }));
 
 const undecided = unwrap(await api.GET("/proposals/open", { params: { query: { project } } }));
 for (const proposal of undecided) console.log(`Deciding: ${proposal.question}`);
 
-const room = unwrap(await api.GET("/rooms/{id}", { params: { path: { id }, query: { wait_s: 50 } } }));
-console.log(`Winner: ${room.winner}`);
+const { conversation, proposal } = await readRoom(id);
+for (const { speaker, text } of conversation) console.log(`${speaker}: ${text}`);
+
+if (proposal) {
+  const body = { proposal: proposal.id };
+  for (const uid of members) {
+    unwrap(await api.PUT("/rooms/{id}/agreements/{uid}", { params: { path: { id, uid } }, body }));
+  }
+} else {
+  unwrap(await api.POST("/rooms/{id}/close", { params: { path: { id } } })); // Without an LLM, the room is a poll.
+}
+
+const { status, winner } = await readRoom(id);
+console.log(`The room is ${status}. Winner: ${winner}`);

@@ -120,7 +120,7 @@ def _write_section(title: str, lines: Sequence[str]) -> Iterator[str]:
     """Yield a heading and a list, unless that is empty."""
     if lines:
         yield f"\n{title}"
-        yield from (f"- {line}" for line in lines)
+        yield from (f"- {line.removeprefix('- ')}" for line in lines)
 
 
 def _format_time(time: datetime) -> str:

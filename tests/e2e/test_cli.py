@@ -1,24 +1,29 @@
 """The `parley` commands for people and decisions, against a real server."""
 
 import json
+import re
 import shlex
 from collections.abc import Callable
 from io import StringIO
+from pathlib import Path
 
 import pytest
 
 from tests.cli import run_cli
-from tests.e2e.server import RunningServer
+from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 type Parley = Callable[..., str]
 
 
 @pytest.fixture
 def parley(server: RunningServer, capsys: pytest.CaptureFixture[str]) -> Parley:
-    def run(command: str, exit_code: int = 0) -> str:
+    def run(command: str, exit_code: int = 0, *, with_notes: bool = False) -> str:
         code = run_cli([*shlex.split(command), "--url", server.url])
         output = capsys.readouterr()
         assert code == exit_code, output.err
+        if with_notes:
+            return output.err + output.out
         return output.err if exit_code else output.out
 
     return run
@@ -41,60 +46,75 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
         parley(f"people add {person}")
         parley(f"chat {person} '{message}'")
     group = "--with cli-ana --with cli-ben"
-    decided = parley(f"decide 'Dinner: satay or pizza?' {group}")
+    decided = parley(f"decide 'Dinner: satay or pizza?' {group} --poll")
     assert decided.startswith("Decided: pizza.\nAI twins stood in for all 2")
     assert "\nRejected alternatives\n- Ruled out: satay.\n" in decided
     assert "peanut" not in decided
 
     parley("chat cli-ben 'I love Thai food.'")
-    provisional = parley(f"decide Dinner? --option satay --option 'Thai food' {group}")
+    provisional = parley(f"decide Dinner? --option satay --option 'Thai food' {group} --poll")
     assert provisional.startswith("Provisional: Thai food.\n")
     assert "Open points\n- It may conflict with somebody's hard limit, which they have yet to confirm" in provisional
-    assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait")
+    assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait --rounds 1")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")
 
 
-def test_agree_shows_what_leads_and_asks(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
-    for person in ("cli-eva", "cli-finn"):
-        parley(f"people add {person}")
-        parley(f"chat {person} 'I love pizza. I hate sushi.'")
-    opened = json.loads(parley("decide 'Lunch: pizza or sushi?' --with cli-eva --with cli-finn --wait --json"))
-    room = opened["room_id"]
+def test_a_debate_is_shown_and_answered(
+    parley: Parley, client: ApiClient, llm: ScriptedEndpoint, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    eva, finn = client.create_group("lunch", {"eva": {"a.md": "I love pizza."}, "finn": {}}, opted_in=True)
+    cost = {"costs": [{"label": "Lunch", "amount": 9, "currency": "EUR", "per": "person"}]}
+    first = Move("Pizza at noon", facts=cost, ask_people={"Finn": "Could you fetch it?"})
+    llm.play(Scenario(moves=[first, Move("Pizza at one", when="too early")]))
 
-    monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
-    assert "Pizza leads." in parley(f"agree cli-eva {room}", 1)
-    assert "Waiting for 1 more person." in parley(f"agree cli-eva {room}")
-    assert "Decided: pizza." in parley(f"agree cli-finn {room} --option {opened['result']['winner']['id']}")
-    assert "nothing to agree to" in parley(f"agree cli-finn {room}", 2)
+    asked = parley("decide 'Lunch: pizza or sushi?' --project lunch --wait", with_notes=True)
+    assert re.search("Eva's twin:\n  I love pizza.*The mediator:\n  Pizza at noon.*Lunch: 9 EUR", asked, re.DOTALL)
+    assert "fetch" not in asked
+    [room] = re.findall(r"#/rooms/(\w+)", asked)
+
+    [command] = re.findall(r"parley (answer .*) 'YOUR OWN WORDS'", parley(f"show {room} --as {finn}"))
+    parley(f"{command} 'I will fetch it.' --tell-group")
+    monkeypatch.setattr("sys.stdin", StringIO("y\nn\ny\ny\n"))
+    parley(f"object {finn} {room} 'Noon is too early.' --private --veto")
+    shown = parley(f"show {room}", with_notes=True)
+    assert "Finn:\n  I will fetch it." in shown
+    assert "This is not possible for somebody." in shown
+    assert "too early" not in shown
+
+    assert "- New: Pizza at one" in parley(f"propose {room}")
+    assert "Pizza at one" in parley(f"agree {eva} {room}", 1)
+    assert "1 of 2 have answered" in parley(f"agree {eva} {room}")
+    assert "2 of 2 answered" in parley(f"agree {finn} {room}")
+    assert "no open proposal" in parley(f"agree {finn} {room}", 2)
+
+
+def test_a_plan_is_revised_and_adopted(parley: Parley, client: ApiClient, tmp_path: Path) -> None:
+    client.create_group("snacks", {"fay": {"a.md": "I am allergic to peanuts."}, "gil": {}})
+    review = parley("plan submit snacks 'Friday snacks' --item Peanuts --item Crisps", with_notes=True)
+    assert "Not possible for somebody\n- Peanuts" in review
+    [room] = re.findall(r"#/rooms/(\w+)", review)
+
+    (tmp_path / "plan.md").write_text("- Crisps")
+    assert "Not possible" not in parley(f"plan revise {room} 'Friday snacks' {tmp_path / 'plan.md'}")
+    assert "The room is open until" in parley(f"plan put {room}")
+    assert "AI twins stood in for all 2" in parley(f"close {room}")
 
 
 def open_lunch(parley: Parley, first: str, second: str) -> str:
     for person in (first, second):
         parley(f"people add {person}")
         parley(f"chat {person} 'I love pizza. I hate sushi.'")
-    return json.loads(parley(f"decide 'Lunch: pizza or sushi?' --with {first} --with {second} --wait --json"))[
+    return json.loads(parley(f"decide 'Lunch: pizza or sushi?' --with {first} --with {second} --poll --wait --json"))[
         "room_id"
     ]
 
 
-def test_agree_shows_a_person_their_own_part(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
-    for person, task in (("cli-fay", "cooking"), ("cli-gil", "driving")):
-        parley(f"people add {person}")
-        parley(f"chat {person} 'I love {task}.'")
-    question = "Who does what: cooking (3 hours), driving (2 hours)?"
-    room = json.loads(parley(f"decide '{question}' --with cli-fay --with cli-gil --wait --json"))["room_id"]
-
-    monkeypatch.setattr("sys.stdin", StringIO("n\nn\n"))
-    assert "You have “cooking”, 3 hours." in parley(f"agree cli-fay {room}", 1)
-    assert "You have “driving”, 2 hours." in parley(f"agree cli-gil {room}", 1)
-
-
-def test_a_person_objects_with_a_vote_and_a_comment(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_person_votes_with_a_comment(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
     seat = f"cli-hal {open_lunch(parley, 'cli-hal', 'cli-ida')}"
     assert "Give --yes" in parley(f"vote {seat}", 2)
     assert "not on the ballot" in parley(f"vote {seat} --yes soup", 2)
     assert "only one answer" in parley(f"vote {seat} --yes pizza --no Pizza", 2)
-    assert "has no proposal" in parley(f"vote {seat} --proposal no", 2)
+    assert "A poll has no proposal" in parley(f"agree {seat}", 2)
 
     monkeypatch.setattr("sys.stdin", StringIO("y\n"))
     parley(f"vote {seat} --no Pizza --if-need-be sushi --comment 'The oven is broken.'")

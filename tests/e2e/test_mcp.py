@@ -14,6 +14,7 @@ from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, l
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 ALLERGY = "Is there anything you cannot eat?"
 
@@ -40,8 +41,8 @@ def team(server: RunningServer, client: ApiClient) -> Team:
     return Team(id, ana, ben, tokens | {"planner": issue_local_token(server.state, "bot", plans=[id])})
 
 
-def label(*labels: str) -> list[dict[str, str]]:
-    return [{"label": label} for label in labels]
+def open_poll(client: ApiClient, team: Team, question: str = "Grilled corn or soup?") -> str:
+    return client.decide(team.id, question, [team.ana, team.ben], mode="poll", wait_for_people=True)["room_id"]
 
 
 def answer(**answers: str) -> list[dict[str, str]]:
@@ -71,20 +72,25 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
         [part] = gemini.requests[-1].body["contents"][-1]["parts"]
         return json.loads(part["functionResponse"]["response"]["result"]["content"][0]["text"])
 
-    def review(*items: str, **terms: str) -> Iterator[CallReply]:
-        yield CallReply("submit_plan", {"project": team.id, "title": "Picnic", "items": label(*items), **terms})
-        room = {"room_id": read_last_result()["room_id"]}
-        while read_last_result().get("status", "counting") == "counting":
+    def read(room: dict[str, str]) -> Iterator[CallReply]:
+        yield CallReply("get_room", room)
+        while read_last_result()["status"] == "counting":
             yield CallReply("get_room", room)
 
     def script() -> Iterator[CallReply | RawReply]:
         yield CallReply("list_projects", {})
         yield CallReply("get_brief", {"project": read_last_result()["projects"][0]["id"]})
-        yield from review("Grilled corn", "Peanut satay")
-        yield from review("Grilled corn", revises=read_last_result()["room_id"])
-        yield CallReply("close_room", {"room_id": read_last_result()["room_id"]})
+        yield CallReply("submit_plan", {"project": team.id, "title": "Picnic", "text": "- Corn\n- Peanut satay"})
+        room = {"room_id": read_last_result()["room_id"]}
+        yield from read(room)
+        impossible.extend(line["text"] for line in read_last_result()["impossible"])
+        yield CallReply("revise_plan", room | {"title": "Picnic", "text": "- Corn"})
+        yield from read(room)
+        yield CallReply("close_room", room)
+        yield from read(room)
         yield RawReply("Done.")
 
+    impossible: list[str] = []
     async with connect_mcp(server, team.tokens["planner"]) as mcp:
         with GeminiEndpoint(script()) as gemini:
             async with genai.Client(api_key="scripted", http_options={"base_url": gemini.base_url}).aio as sdk:
@@ -97,10 +103,11 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert declared["submit_plan"]["parameters"]["properties"]["items"]["items"]["required"] == ["label"]
     seen = json.dumps(gemini.requests[-1].body["contents"])
     assert "I love grilled corn" in seen
-    assert "Must change: Peanut satay" in seen
+    assert impossible == ["- Peanut satay"]
     assert "llergic" not in seen
     assert len(seen) < 8_000
-    assert [decision.items for decision in client.api.list_decisions(team.id)] == [("Grilled corn",)]
+    [decision] = wait_for(lambda: client.api.list_decisions(team.id), "the plan is logged")
+    assert decision.wording == "Picnic\n\n- Corn"
 
 
 async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
@@ -111,7 +118,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
     from pydantic_ai.models.openai import OpenAIChatModel
     from pydantic_ai.providers.openai import OpenAIProvider
 
-    room = client.decide(team.id, "Bowling or karaoke?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    room = open_poll(client, team, "Bowling or karaoke?")
     wait_for(lambda: client.api.list_notifications(team.ana).unread, "Ana is invited")
 
     def call(name: str, **arguments: object) -> ChatReply:
@@ -153,80 +160,81 @@ async def test_a_planner_asks_and_gets_a_timeline(
         assert "I love grilled corn" in str(asked)
         assert "peanut" not in str(asked)
 
-        work = {"project": team.id, "question": "Who does what?", "idempotency_key": "1"}
+        work = {"project": team.id, "question": "Who does what?", "idempotency_key": "1", "mode": "poll"}
         work["issues"] = [{"name": "Shop", "kind": "assignment", "hours": 2}]
         work["period"] = {"start": "2026-06-08", "end": "2026-06-12"}
         opened = await call_tool(planner, "open_room", **work)
         assert await call_tool(planner, "open_room", **work) == opened
         [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["timeline"]
-        assert task.startswith("2026-06-08")
-        assert task.endswith("Shop (2 h)")
+        assert (task["task"], task["hours"], task["start"]) == ("Shop", 2, "2026-06-08")
         await call_tool(planner, "cancel_room", room_id=opened["room_id"])
         assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
 
 
-async def test_a_result_is_a_best_guess_until_people_answer(server: RunningServer, team: Team) -> None:
-    async with connect_mcp(server, team.tokens["ana"]) as ana:
-        question = "Which logo: owl or fox?"
-        room = (await call_tool(ana, "open_room", project=team.id, question=question, wait_for_people=True))["room_id"]
-        await call_tool(ana, "get_room", room_id=room)
-        [card] = (await call_tool(ana, "get_inbox"))["questions"]
-        ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[part] for part in card["parts"])
-        await call_tool(ana, "answer_question", question=card["question"], answer=ratings)
+async def test_agents_answer_a_debate_until_it_closes(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, team: Team
+) -> None:
+    llm.play(Scenario(moves=[Move("The owl", ask_people={"Ana": "Could you draw it?"})]))
+    async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
+        asked = {"project": team.id, "question": "Which logo: owl or fox?", "wait_for_people": True}
+        room = {"room_id": (await call_tool(ana, "open_room", **asked))["room_id"]}
+        first = await call_tool(ana, "get_room", **room)
+        [question] = first["you"]["questions"]
+        await call_tool(ana, "answer_question", question=question["id"], answer="I will draw it.", tell_group=True)
+        await call_tool(ben, "object", **room, text="Owls are gloomy.", proposal=first["proposal"]["id"])
+        said = await call_tool(ben, "get_room", **room)
+        assert said["objections"] == [{"speaker": "Ben", "kind": "comment", "text": "Owls are gloomy."}]
+        assert {"speaker": "Ana", "kind": "comment", "text": "I will draw it."} in said["conversation"]
 
-    async with connect_mcp(server, team.tokens["ben"]) as ben:
-        before = await call_tool(ben, "get_room", room_id=room)
-        await call_tool(ben, "agree", room_id=room, option=before["winner_id"])
-        after = await call_tool(ben, "get_room", room_id=room)
-    assert before["best_guess"]
-    assert "best_guess" not in after
-    assert after["winner"] == "fox"
-    assert after["your_response"] == "agreed"
+        for agent in (ana, ben):
+            await call_tool(agent, "agree", **room, proposal=first["proposal"]["id"])
+        client.api.request_pass(room["room_id"])  # in place of the pause
+        closed = await call_tool(ben, "get_room", **room)
+    assert (closed["status"], closed["outcome"], closed["winner"]) == ("closed", "decided", "The owl")
 
 
 async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, client: ApiClient, team: Team) -> None:
     question = "Which day, 12 or 13 June, and bowling or karaoke?"
-    room = client.api.open_room(project=team.id, question=question, wait_for_people=True).room_id
+    room = client.api.open_room(project=team.id, question=question, mode="poll", wait_for_people=True).room_id
     async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["planner"]) as planner:
-        day = (await call_tool(ana, "get_room", room_id=room))["ballot"]["options"][0]["option"]
+        day = (await call_tool(ana, "get_room", room_id=room))["you"]["ballot"]["options"][0]["option"]
         await call_tool(ana, "cast_vote", room_id=room, answers=answer(**{day: "no"}), why="My hearing is then.")
         own, public = [await call_tool(caller, "get_room", room_id=room) for caller in (ana, planner)]
-    assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
+    assert own["you"]["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
     assert own["votes"] == [f"12 June: {client.api.get_room_details(room).people.names[team.ana]} no"]
     assert "Ruled out: 12 June." in str(public["record"])
-    assert not {"ballot", "votes"} & public.keys()
+    assert not {"you", "votes"} & public.keys()
     assert "hearing" not in str(public)
 
 
 async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
-    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    room = open_poll(client, team)
     client.api.change_project(team.id, owner=team.ben)
     client.api.close_room(room)
     vote = {"room_id": room, "answers": answer(soup="yes")}
     async with connect_mcp(server, team.tokens["ben"]) as ben:
-        ballot = (await call_tool(ben, "get_room", room_id=room))["ballot"]
+        ballot = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]
         assert ballot["options"][0] == {"option": "Grilled corn", "twin_suggests": "yes"}
         assert "409" in await call_expecting_error(ben, "cast_vote", **vote)
-        stale = {"proposal": "yes", "proposal_id": "replaced", "reopen": True}
-        assert "That proposal is not" in await call_expecting_error(ben, "cast_vote", **vote, **stale)
         await call_tool(ben, "cast_vote", **vote, reopen=True)
     assert list_answers(client, room, team.ben) == {"soup": "yes"}
 
 
 async def test_people_let_their_twins_ballots_stand(server: RunningServer, client: ApiClient, team: Team) -> None:
     client.ask(team.ben, "I hate soup.")
-    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], expected=2)["room_id"]
+    room = open_poll(client, team)
     async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
-        version = (await call_tool(ben, "get_room", room_id=room))["ballot"]["version"]
+        version = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]["version"]
         assert "have changed" in await call_expecting_error(ben, "accept_ballot", room_id=room, version=version + 1)
         await call_tool(ben, "accept_ballot", room_id=room, version=version)
-        assert (await call_tool(ben, "get_room", room_id=room))["your_response"] == "accepted"
+        assert (await call_tool(ben, "get_room", room_id=room))["you"]["response"] == "accepted"
         assert await call_tool(ana, "leave_to_twin", room_id=room) == {"done": True}
-    assert client.api.get_room_details(room, person=team.ana, wait_s=30).you.response == "delegated"
+        closed = await call_tool(ana, "get_room", room_id=room)
+    assert (closed["status"], closed["you"]["response"]) == ("closed", "delegated")
 
 
 async def test_only_who_is_entitled_reopens(server: RunningServer, client: ApiClient, team: Team) -> None:
-    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    room = open_poll(client, team)
     client.api.change_project(team.id, owner=team.ben)
     client.api.close_room(room)
     client.api.wait_for_room(room)
@@ -238,7 +246,7 @@ async def test_only_who_is_entitled_reopens(server: RunningServer, client: ApiCl
 
 
 async def test_a_source_is_taken_back_and_released(server: RunningServer, client: ApiClient, team: Team) -> None:
-    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
+    room = open_poll(client, team)
     async with connect_mcp(server, team.tokens["ben"]) as ben:
         await call_tool(ben, "release_source", room_id=room, source="told", take_back=True)
         [kept] = (await call_tool(ben, "list_sources", room_id=room))["sources"]
@@ -251,13 +259,13 @@ async def test_a_source_is_taken_back_and_released(server: RunningServer, client
 
 @pytest.mark.parametrize("caller", ["planner", "ben"])
 async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiClient, team: Team, caller: str) -> None:
-    room = client.decide(team.id, "Bowling or karaoke?", [team.ana, team.ben], wait_for_people=True)["room_id"]
-    [card] = client.api.list_questions(team.ana)
+    room = open_poll(client, team, "Bowling or karaoke?")
     calls: dict[str, dict[str, Any]] = {
         "tell_twin": {"message": ALLERGY},
         "get_inbox": {},
-        "answer_question": {"question": card.id, "answer": "skip"},
-        "agree": {"room_id": room, "option": "karaoke"},
+        "answer_question": {"question": f"{room}:any", "answer": "skip"},
+        "agree": {"room_id": room, "proposal": "any"},
+        "object": {"room_id": room, "text": "No karaoke."},
         "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},
         "post_room_message": {"room_id": room, "text": "Karaoke!"},
         "accept_ballot": {"room_id": room, "version": 0},
@@ -281,12 +289,11 @@ async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningS
         assert "GET" not in refused
         plan = {"project": team.id, "title": "Lunch"}
         assert "Value error" not in await call_expecting_error(planner, "submit_plan", **plan)
-        room = (await call_tool(planner, "submit_plan", **plan, items=[{"label": "Peanut satay"}]))["room_id"]
+        room = (await call_tool(planner, "submit_plan", **plan, text="- Peanut satay"))["room_id"]
         await call_tool(planner, "get_room", room_id=room)
         closed = await call_tool(planner, "close_room", room_id=room)
-        assert closed["result"].startswith("The plan needs changes.")
-        assert closed["plan"]["status"] != "accepted"
-        assert "Peanut satay" in str(closed["plan"]["findings"])
+        assert closed["result"].startswith("Nothing was decided.")
+        assert closed["outcome"] == "all_vetoed"
     async with connect_mcp(server, "") as owner:
         unknown = await call_expecting_error(owner, "get_brief", project="missing")
         assert "web page" in unknown

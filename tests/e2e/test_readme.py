@@ -1,6 +1,5 @@
 """The examples in the README and the tutorial work as written."""
 
-import asyncio
 import os
 import re
 import shlex
@@ -17,13 +16,11 @@ from unittest.mock import patch
 import pytest
 
 from examples import planner
-from parley.client import Client
 from parley.settings import REPOSITORY, load_settings
 from serving.runtime.record import find_server
 from tests.cli import run_cli
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment, wait_for
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment
 
 
 def read_blocks(page: str, language: str) -> str:
@@ -86,71 +83,6 @@ def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
 def test_the_command_line_example_prints_what_it_shows() -> None:
     for shown, printed in follow("docs/how-to/decide.md"):
         assert printed == shown
-
-
-async def run_planner(*scripted: dict[str, Any], wait: str = "0") -> list[str]:
-    """Run the tutorial's planner command on an LLM with these scripted answers, and return its prompts."""
-    _, script, *arguments = shlex.split(read_blocks("docs/tutorial.md", "sh").splitlines()[-1])
-    assert Path(script).samefile(planner.__file__)
-    with ModelEndpoint(map(ChatReply, scripted)) as llm, patch.dict(os.environ, OPENAI_BASE_URL=llm.base_url):
-        await planner.main([*arguments, "--wait", wait, "--url", find_server(load_settings()).url])
-    return [request.prompt for request in llm.requests]
-
-
-@pytest.mark.usefixtures("tutorial")
-async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.CaptureFixture[str]) -> None:
-    tasks = [
-        {"name": "Design", "hours": 6, "after": [], "due": None},
-        {"name": "Backend", "hours": 8, "after": ["Design"], "due": None},
-    ]
-    prompts = await run_planner(
-        {"inquiries": ["Who can do testing?"], "votes": ["Should we send push notifications?"]},
-        {"title": "Second release", "items": ["Shopping lists", "Video ads"]},
-        {"title": "Second release", "items": ["Shopping lists", "Dark mode"]},
-        {"start": "2026-07-04", "end": "2026-08-14", "tasks": [tasks[0] | {"due": "2026-07-05"}, tasks[1]]},
-        {"start": "2026-07-06", "end": "2026-08-14", "tasks": tasks},
-    )
-    printed = capsys.readouterr().out
-    assert re.search("version 1.*needs changes.*version 2.*plan is accepted", printed, re.DOTALL)
-    assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
-    assert "people forget to shop" in prompts[0]
-    assert "There is no majority for it." in prompts[1]
-    assert "Must change: Video ads" in prompts[2]
-    assert "would fit if" in prompts[4]
-    assert "good at testing" not in prompts[-1].lower(), "Priya has not allowed that"
-
-
-@pytest.mark.usefixtures("tutorial")
-async def test_the_planner_stops_when_no_twin_can_judge_its_plan() -> None:
-    with pytest.raises(SystemExit, match="without their people"):
-        await run_planner({"inquiries": [], "votes": []}, {"title": "Office", "items": ["Granite doorstop"]})
-
-
-@pytest.mark.usefixtures("tutorial")
-async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -> None:
-    client = Client(find_server(load_settings()).url)
-    for person in ("mia", "omar", "priya"):  # A trip is provisional for anybody with unread text.
-        for asked in client.list_questions(person):
-            if asked.kind == "limits":
-                client.answer_question(person, question=asked.id, answer="that is all")
-
-    def accept_as_mia() -> None:
-        wait_for(lambda: "Waiting for people" in str(show.call_args_list), "the planner waits")
-        [question] = (asked for asked in client.list_questions("mia") if asked.title == "Team day")
-        client.answer_question("mia", question=question.id, answer="yes")
-
-    tasks = [{"name": "Hire canoes", "hours": 1, "after": [], "due": None}]
-    planning = run_planner(
-        {"inquiries": [], "votes": []},
-        {"title": "Team day", "items": ["Canoe trip"]},
-        {"start": "2026-09-01", "end": "2026-09-11", "tasks": tasks},
-        wait="120",
-    )
-    with client, patch.object(planner, "show") as show:
-        async with asyncio.TaskGroup() as running:  # A planner that outlived a failure would break later tests.
-            running.create_task(planning)
-            await asyncio.to_thread(accept_as_mia)
-        assert ("Canoe trip",) in [decision.items for decision in client.list_decisions("recipes")]
 
 
 @pytest.mark.usefixtures("shell")

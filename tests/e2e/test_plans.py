@@ -1,0 +1,179 @@
+"""A planner's loop over HTTP and A2A, and the example planner. All LLMs' answers are scripted."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from uuid import uuid4
+
+import httpx
+import pytest
+from a2a import types
+from a2a.client import Client, ClientConfig, create_client
+from a2a.helpers import get_data_parts, new_data_message, new_text_message
+from a2a.types import TaskState
+from a2a.utils import errors
+
+from examples import planner
+from parley.client import Problem
+from serving.auth.tokens import issue_local_token
+from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
+
+FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
+CRUISE = {"title": "A cruise", "text": "- Satay with peanuts"}
+HIKE = {"title": "Hiking", "text": "- Soup"}
+
+
+@pytest.fixture
+def family(client: ApiClient) -> str:
+    project = f"family{uuid4().hex[:8]}"
+    client.create_group(project, FILES, opted_in=True)
+    return project
+
+
+@pytest.fixture
+async def http(server: RunningServer) -> AsyncIterator[httpx.AsyncClient]:
+    async with httpx.AsyncClient(base_url=server.url, timeout=120, trust_env=False) as http:
+        yield http
+
+
+async def connect_a2a(http: httpx.AsyncClient, *, streaming: bool = False) -> Client:
+    return await create_client(str(http.base_url), ClientConfig(httpx_client=http, streaming=streaming))
+
+
+def write(skill: str, task_id: str | None = None, **arguments: object) -> types.Message:
+    return new_data_message({"skill": skill, **arguments}, task_id=task_id, role=types.Role.ROLE_USER)
+
+
+async def send(agent: Client, message: types.Message) -> types.StreamResponse:
+    return [response async for response in agent.send_message(types.SendMessageRequest(message=message))][-1]
+
+
+def test_a_plan_binds_nobody_until_its_people_agree(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, family: str
+) -> None:
+    api = client.api
+    helen, sam = (f"{name}-{family}" for name in FILES)
+    llm.play(Scenario(plan_facts={"costs": [{"label": "Trip", "amount": 90, "currency": "EUR", "per": "person"}]}))
+    plan = CRUISE | {"project": family, "items": [{"label": "Book it", "owner": "Sam", "hours": 2}]}
+    room = api.submit_plan(**plan, idempotency_key="1").room_id
+    assert api.submit_plan(**plan, idempotency_key="1").room_id == room
+
+    review = api.get_room(room, wait_s=50)
+    assert (review.status, review.is_under_review, review.proposal.is_vetoed) == ("open", True, True)
+    assert review.proposal.decision == "- Satay with peanuts\n- Book it (done by Sam, 2 hours)"
+    assert review.proposal.fact_lines == ("Trip: 90 EUR per person",)
+    assert [(line.text, line.kind) for line in review.impossible] == [("- Satay with peanuts", "food")]
+    assert [(said.speaker, said.text) for said in review.objections] == [("Sam's twin", "I object. I hate cruises.")]
+    assert llm.list_prompts("QuestionOutput") == []
+    with ApiClient.at(server.url, issue_local_token(server.state, sam)).api as member:
+        assert member.get_room(room).impossible == []
+
+    api.revise_plan(room, **HIKE)
+    revised = api.get_room(room, wait_s=50)
+    assert (revised.proposal.version, revised.impossible, revised.objections) == (2, [], [])
+    client.wait_for_projections()
+    assert (api.list_notifications(helen).notifications, api.list_decisions(family)) == ([], [])
+
+    api.put_plan_to_people(room)
+    for person in (helen, sam):
+        api.agree(room, person, proposal=revised.proposal.id)
+    closed = api.get_room(room, wait_s=50)
+    assert (closed.status, closed.outcome, closed.winner) == ("closed", "decided", "Hiking")
+    with pytest.raises(Problem, match="is closed"):
+        api.revise_plan(room, **CRUISE)
+
+
+def test_without_an_llm_a_plan_is_a_poll_on_each_item(keyless_client: ApiClient) -> None:
+    api = keyless_client.api
+    keyless_client.create_group("outing", {"helen": FILES["sam"], "sam": FILES["sam"]})
+    with pytest.raises(Problem, match="needs an LLM"):
+        api.submit_plan(project="outing", **HIKE)
+
+    opened = api.submit_plan(project="outing", title="Summer", items=[{"label": "Hiking"}, {"label": "A cruise"}])
+    assert (opened.mode, api.get_room(opened.room_id, wait_s=50).status) == ("poll", "open")
+    with pytest.raises(Problem, match="a plan is a poll"):
+        api.revise_plan(opened.room_id, **HIKE)
+    api.close_room(opened.room_id)
+    assert api.get_room(opened.room_id, wait_s=50).winner == "Hiking: yes · A cruise: no"
+
+
+async def test_the_example_planner_revises_its_plan_until_it_is_adopted(
+    server: RunningServer, family: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    scripted = [
+        {"inquiries": ["Who likes hiking?"]},
+        {"title": "A cruise", "lines": ["Satay with peanuts"]},
+        {"title": "Hiking", "lines": ["Soup"]},
+    ]
+    with ModelEndpoint(map(ChatReply, scripted)) as model:
+        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
+        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
+        await planner.main([family, "A holiday", "--adopt", "--url", server.url])
+
+    _, drafting, revising = (request.prompt for request in model.requests)
+    assert "I love hiking" in drafting
+    assert "Sam's twin: I object. I hate cruises." in revising
+    assert "Not possible for somebody (food): - Satay with peanuts" in revising
+    assert "llergic" not in revising
+    assert "Adopted: Hiking" in capsys.readouterr().out
+
+
+async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
+    agent = await connect_a2a(http)
+    message = write("submit_plan", project=family, **CRUISE)
+    message.context_id = f"chat-{family}"
+    copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
+    [room] = (listed.room_id for listed in client.api.list_rooms(project=family))
+    assert {(copy.task.id, copy.task.context_id) for copy in copies} == {(room, message.context_id)}
+    assert [
+        task.id for task in (await agent.list_tasks(types.ListTasksRequest(context_id=message.context_id))).tasks
+    ] == [room]
+
+    hike, cruise = (write("revise_plan", room, **plan) for plan in (HIKE, CRUISE))
+    for revision in (hike, cruise, hike):
+        task = (await send(agent, revision)).task
+    [report] = get_data_parts(task.status.message.parts)
+    assert (task.status.state, report["proposal"]["headline"]) == (TaskState.TASK_STATE_WORKING, "A cruise")
+    cruise.message_id = hike.message_id
+    with pytest.raises(errors.InvalidParamsError, match="409"):
+        await send(agent, cruise)
+
+
+async def test_rooms_are_a2a_tasks(
+    server: RunningServer, http: httpx.AsyncClient, client: ApiClient, family: str
+) -> None:
+    agent = await connect_a2a(http)
+    streaming = await connect_a2a(http, streaming=True)
+    client.api.change_project(family, planners={"bot": True})
+    http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
+
+    asked = {"project": family, "question": "Hiking or a cruise?"}
+    draft = client.api.open_room(**asked, confirm=True).room_id
+    assert (await agent.get_task(types.GetTaskRequest(id=draft))).status.state == TaskState.TASK_STATE_INPUT_REQUIRED
+    with pytest.raises(errors.InvalidParamsError, match="403"):
+        await agent.cancel_task(types.CancelTaskRequest(id=draft))
+    own = (await http.post("/rooms", json=asked | {"confirm": True})).json()["room_id"]
+    assert (await agent.cancel_task(types.CancelTaskRequest(id=own))).status.state == TaskState.TASK_STATE_CANCELED
+
+    request = types.SendMessageRequest(message=write("open_room", **asked))
+    first, *_ = [update async for update in streaming.send_message(request)]
+    task = await agent.get_task(types.GetTaskRequest(id=first.task.id))
+    [report] = get_data_parts(task.artifacts[0].parts)
+    assert report["winner"] == "Hiking"
+    with pytest.raises(errors.UnsupportedOperationError):
+        await send(agent, write("close_room", task.id))
+    waiting = (await send(agent, write("open_room", **asked, wait_for_people=True))).task
+    assert (waiting.status.state, [*waiting.artifacts]) == (TaskState.TASK_STATE_WORKING, [])
+    assert (await send(agent, write("close_room", waiting.id))).task.status.state == TaskState.TASK_STATE_COMPLETED
+
+    text = {"kind": "message", "messageId": family, "role": "user", "parts": [{"kind": "text", "text": "Tea or cake?"}]}
+    call = {"jsonrpc": "2.0", "id": 1, "method": "message/send", "params": {"message": text}}
+    legacy = await http.post("/a2a", headers={"A2A-Version": "0.3"}, json=call)
+    assert legacy.json()["result"]["status"]["state"] == "completed"
+    with pytest.raises(errors.InvalidParamsError, match="must be JSON"):
+        await send(agent, new_text_message('{"skill": ', role=types.Role.ROLE_USER))
+
+    client.api.change_project(family, planners={"bot": False})
+    with pytest.raises(errors.TaskNotFoundError):
+        await agent.get_task(types.GetTaskRequest(id=task.id))
