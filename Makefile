@@ -9,8 +9,8 @@ PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/histories tests/unit
-# All end-to-end tests would take CI beyond 30 minutes. These guard what cannot be undone: a leak, and an upgrade.
-E2E_IN_CI := tests/e2e/test_privacy.py tests/e2e/test_markers.py tests/e2e/test_upgrade.py
+# These would take CI beyond 45 minutes.
+NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
@@ -46,9 +46,9 @@ test-slow: .venv/.dev ## Test the rest: every feature on a server, fuzzing, cras
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PYTEST) -m slow --ignore $(ALONE)
 
-test-ci: .venv/.dev ## Run the part of test-slow for which CI has time
+test-ci: .venv/.dev ## Run test-slow without chaos, kills, growth and the cluster
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
-	@$(PYTEST) -m slow $(QUICK) tests/architecture tests/integration $(E2E_IN_CI)
+	@$(PYTEST) -m slow $(addprefix --ignore ,$(NOT_IN_CI))
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh

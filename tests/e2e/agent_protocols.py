@@ -26,6 +26,11 @@ def use(client: ApiClient, person: str, name: str, **arguments: object) -> dict[
     return client.ask(person, "I love buttons.", session_id="tools", tool={"name": name, "arguments": arguments})
 
 
+def read_tool(client: ApiClient, person: str, name: str, **arguments: object) -> str:
+    """Press a button of the chat on a server with an LLM, and return what its tool reports."""
+    return "\n".join(receipt["text"] for receipt in use(client, person, name, **arguments)["receipts"])
+
+
 def make_user_message(text: Any) -> Any:
     return {"role": "user", "content": text}
 

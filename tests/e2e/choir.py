@@ -44,7 +44,7 @@ class Choir:
         return self.clients[name]
 
     def ask(self, by: str = "ana", others: tuple[str, ...] = (), **terms: Any) -> str:
-        terms = {"issues": offer("Bach", "Verdi", "Orff")} | terms
+        terms = {"issues": offer("Bach", "Verdi", "Orff"), "mode": "poll"} | terms
         people = [self.uid(name) for name in (by, *others)]
         return self[by].open_room(self.id, "What is next?", people, wait_for_people=True, **terms)["room_id"]
 

@@ -44,7 +44,7 @@ def llm_endpoint() -> Iterator[ScriptedEndpoint]:
 
 @pytest.fixture
 def llm(llm_endpoint: ScriptedEndpoint) -> Iterator[ScriptedEndpoint]:
-    """The LLM of `server`, with the scenarios, faults and calls of this test alone."""
+    """The LLM of the shared servers, with the scenarios, faults and calls of this test alone."""
     llm_endpoint.reset()
     yield llm_endpoint
     llm_endpoint.reset()
@@ -115,10 +115,10 @@ def poll_until_up(port: int) -> list[httpx.Response]:
 
 
 @pytest.fixture(scope="session")
-def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
+def ray_startup(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedEndpoint) -> Iterator[Startup]:
     state = tmp_path_factory.mktemp("july")
     port = find_free_port()
-    settings = {"PARLEY_SERVE__PORT": str(port), **NO_ENTITIES}
+    settings = {"PARLEY_SERVE__PORT": str(port), **NO_ENTITIES, **llm_endpoint.environment}
     with ThreadPoolExecutor(2) as pool:
         polling = pool.submit(poll_until_up, port)
         other = pool.submit(lambda: start_server(state, JULY, **settings))
@@ -128,7 +128,7 @@ def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
 
 @pytest.fixture(scope="session")
 def ray_server(ray_startup: Startup) -> RunningServer:
-    """The slow suite's server on Ray, with the July clock, whose processes tests may kill or suspend."""
+    """A server on Ray, with the July clock and the scripted `llm`, whose processes tests may kill or suspend."""
     return ray_startup.server
 
 
@@ -160,7 +160,7 @@ class IngestionEnv:
 
 
 @pytest.fixture(scope="session")
-def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[IngestionEnv]:
+def ingestion_env(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedEndpoint) -> Iterator[IngestionEnv]:
     pages: dict[str, Answer] = {}
     watched = tmp_path_factory.mktemp("watched")
 
@@ -169,6 +169,7 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ingestio
 
     with HttpServer(answer) as site:
         settings = SINGLE_PROCESS | {
+            **llm_endpoint.environment,
             "PARLEY_INGESTION__WATCH": str(watched),
             "PARLEY_INGESTION__RETRY_S": "0.1",
             "PARLEY_INGESTION__TRIES": "3",
@@ -187,9 +188,10 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ingestio
 
 
 @pytest.fixture(scope="module")
-def selftest_owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiClient]:
+def selftest_owner(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedEndpoint) -> Iterator[ApiClient]:
     """A client of a server that one module has to itself, because the nightly self-test covers everybody."""
     settings = {"PARLEY_MODEL__TOKENS_PER_DAY": str(TOKENS_PER_DAY), "PARLEY_INGESTION__NIGHTLY": "17 0 1 * *"}
+    settings |= llm_endpoint.environment
     with running_server(tmp_path_factory.mktemp("selftest"), **SINGLE_PROCESS, **NO_ENTITIES, **settings) as server:
         client = ApiClient.at(server.url)
         wait_for(lambda: client.api.get_health().last_success["selftest"], "the run that was due at the start")

@@ -292,8 +292,10 @@ def make_options(*labels: str) -> list[dict[str, str]]:
 
 
 def get_winner(state: Mapping[str, Any]) -> str | None:
-    """The label of what a room decided; None when it decided nothing."""
+    """The headline that a debate adopted, or the label of a poll's winner. None when it decided nothing."""
     won = state["result"]["winner"]
+    if won and state["debate"]:
+        return state["debate"]["proposal"]["headline"]
     return (
         " · ".join(", ".join(candidate["label"] for candidate in choice["candidates"]) for choice in won["choices"])
         if won

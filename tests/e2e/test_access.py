@@ -11,7 +11,7 @@ from websockets.exceptions import InvalidStatus
 
 from serving.auth.rate_limits import RATES
 from serving.auth.tokens import issue_local_token
-from tests.e2e.agent_protocols import assert_agents_are_refused, make_user_message, open_socket, use
+from tests.e2e.agent_protocols import assert_agents_are_refused, make_user_message, open_socket, read_tool
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 from tests.openapi import list_operations
 
@@ -157,8 +157,8 @@ async def test_no_entry_point_lets_a_stranger_read_a_room(
     room = club["room_id"]
     reason = assert_problem(eve.http.get(f"/rooms/{room}"), 403)["detail"]
     await assert_agents_are_refused(server, EVE, reason, "get_room", room_id=room)
-    assert "no such room" in use(eve, EVE, "explain_decision", room=room)["answer"]
-    assert "What for dinner?" in use(signed_in(BEN), BEN, "explain_decision", room=room)["answer"]
+    assert "no such room" in read_tool(eve, EVE, "explain_decision", room=room)
+    assert "What for dinner?" in read_tool(signed_in(BEN), BEN, "explain_decision", room=room)
 
 
 async def test_no_entry_point_lets_a_member_cancel_anothers_room(
@@ -201,7 +201,7 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     ana.http.put(membership).raise_for_status()
     for client, uid in ((ana, ANA), (ben, BEN)):
         client.opt_in(uid, "duo")
-    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], issues=DINNER)["room_id"]
+    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], issues=DINNER, mode="poll")["room_id"]
     waiting = ben.open_room("duo", "What for lunch?", [ANA, BEN], issues=DINNER, confirm=True)["room_id"]
     ana.http.delete(membership).raise_for_status()
 

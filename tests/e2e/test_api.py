@@ -156,4 +156,4 @@ def test_health_reports_lag_and_stores(client: ApiClient) -> None:
     assert health["status"] == "ok"
     assert health["stores"] == dict.fromkeys(("postgres", "redis", "graph", "memories"), True)
     assert health["lag"]["rows"] == 0
-    assert health["model"] == "composed"
+    assert health["model"] == "scripted"

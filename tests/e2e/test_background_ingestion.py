@@ -56,7 +56,7 @@ def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv
     wait_for(lambda: get_connection(client, uid)["polled_at"], "the crawl has ended")
     assert get_connection(client, uid)["code"] is None
     assert "sourdough" in client.ask(uid, "What do you think about sourdough bread?")["answer"]
-    ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread any more.")
+    ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread.")
     assert client.api.connect(uid, "website", home).every_s == 7200
     wait_for(lambda: client.list_preferences(uid) == ["dislike sourdough bread"], "the changed page is read")
     assert "/private" not in [request.target for request in ingestion_env.site.requests]
@@ -162,13 +162,12 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
     before = {row[1] for row in stores.memories(ingestion_env.server, uid)}
     assert "It is raining in Porto again." in before
     assert_accepted(client.http.post("/ingestion/trim"))
-    wait_for(
-        lambda: (
-            {row[1] for row in stores.memories(ingestion_env.server, uid)}
-            == {"I love rain.", "What do you think about rain?"}
-        ),
-        "what has expired is trimmed",
-    )
+
+    def list_remembered() -> set[str]:
+        return {row[1] for row in stores.memories(ingestion_env.server, uid)}
+
+    wait_for(lambda: "It is raining in Porto again." not in list_remembered(), "what has expired is trimmed")
+    assert list_remembered() == {"I love rain.", "What do you think about rain?"}
     kept = [event.session_id for event in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
     assert kept == ["winter", "winter", "today", "today"]
     assert client.profile(uid)["stats"]["chat_turns"] == 4

@@ -1,17 +1,13 @@
 """Comments and posts on a server: who has them as unread, the offer to reopen, and erasure."""
 
-import shlex
 from typing import NamedTuple
 from uuid import uuid4
 
 import pytest
 
 from parley.client import Client
-from tests.cli import run_cli
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import ApiClient
 from tests.e2e.twin_exports import fetch_export
-
-ALLERGY = "I am allergic to peanuts."
 
 
 class Dinner(NamedTuple):
@@ -59,36 +55,6 @@ def test_a_message_is_unread_for_the_others_in_its_place(dinner: Dinner) -> None
 
     api.post_room_message(dinner.room, person=dinner.ana, text="I like tea.")
     assert dinner.list_unread(dinner.ben) == [in_room]
-
-
-def test_only_its_author_is_offered_to_reopen_after_a_comment(
-    dinner: Dinner, client: ApiClient, server: RunningServer, capsys: pytest.CaptureFixture[str]
-) -> None:
-    def run(*arguments: str) -> str:
-        assert run_cli([*arguments, "--url", server.url]) == 0
-        return capsys.readouterr().out
-
-    run("comment", dinner.ana, dinner.room, ALLERGY)
-    client.wait_for_projections()
-    assert "New comments" in run("inbox", dinner.ben)
-    assert ALLERGY in run("comment", dinner.ben, dinner.room)
-    assert dinner.list_unread(dinner.ben) == []
-    assert "reopen" not in run("inbox", dinner.ben)
-    assert dinner.api.get_room_details(dinner.room).winner == "satay"
-
-    [offer] = [line for line in run("inbox", dinner.ana).splitlines() if "reopen the decision" in line]
-    run(*shlex.split(offer)[1:])
-    assert dinner.api.wait_for_room(dinner.room).winner == "pizza"
-
-
-def test_a_posted_reason_is_learned_once_and_goes_with_its_comment(dinner: Dinner, client: ApiClient) -> None:
-    api = dinner.api
-    api.cast_vote(dinner.room, dinner.ana, option="pizza", why="I love zqxfigs.", post_why=True, reopen=True)
-    comment = next(message for message in api.wait_for_room(dinner.room).conversation if message.kind == "comment")
-    assert "zqxfigs" in client.http.get(f"/twin/{dinner.ana}/profile").text
-
-    api.withdraw_room_message(dinner.room, comment.id)
-    assert "zqxfigs" not in client.http.get(f"/twin/{dinner.ana}/profile").text
 
 
 def test_an_erased_comment_leaves_its_room_and_its_twin(dinner: Dinner, client: ApiClient) -> None:

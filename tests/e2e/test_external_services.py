@@ -10,6 +10,7 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, make_options, running_se
 from tests.encoders import shipped_embedder
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.mem0_platform import KEY, Mem0Platform
+from tests.fakes.scripted import ScriptedEndpoint
 from tests.fakes.web_site import web_site
 
 PROFILE = b"""<!doctype html><html><body>
@@ -39,7 +40,8 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
         cloud.server,
         site,
         planner,
-        running_server(tmp_path, **settings, **SINGLE_PROCESS, **NO_ENTITIES) as server,
+        ScriptedEndpoint() as llm,
+        running_server(tmp_path, **settings, **SINGLE_PROCESS, **NO_ENTITIES, **llm.environment) as server,
         (client := ApiClient.at(server.url)).api as api,
     ):
         ana, ben = client.create_group("trip", {"ana": {}, "ben": {}})

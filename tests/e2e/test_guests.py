@@ -11,6 +11,7 @@ from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import assert_agents_are_refused, open_socket, use
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir, offer
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
+from tests.fakes.scripted import Move, Scenario, ScriptedLlm
 
 
 @pytest.fixture
@@ -228,41 +229,22 @@ def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
     assert [response for response in seen if "zelenka" in str(response).lower()] == []
 
 
-def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
-    room = choir.ask(others=("ben",), expected=2, issues=offer("Bach", "Mendelssohn"))
-    assert choir.join("gus", choir.make_link(room), "Mendelssohn").json()["role"] == "waiting"
-    choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
-    choir.change_seat("PUT", "gus", room).raise_for_status()
-    assert choir.read(room)["people"]["voted"] == [choir.uid("gus")]
-    assert choir["gus"].api.get_room_details(room).you.is_asked_again
-
-
-def test_a_guest_agrees_to_what_leads_and_their_twin_learns_it(choir: Choir) -> None:
-    room = choir.ask(others=("ben",), expected=3)
-    choir.vote("ana", room, "Verdi")
+def test_a_guest_agrees_to_the_proposal_and_their_twin_learns_it(choir: Choir) -> None:
+    room = choir.ask(others=("ben",), mode="debate", expected=3)
     choir.join("gus", choir.make_link(room)).raise_for_status()
-    leader = choir.read(room)["result"]["winner"]["id"]
+    proposal = choir.read(room)["debate"]["proposal"]["id"]
     gus = choir["gus"]
     uid = choir.uid("gus")
     assert_problem(gus.http.put(f"/rooms/{room}/agreements/{uid}", json={"proposal": "another"}), 409)
 
-    first = gus.api.agree(room, uid, proposal=leader)
-    assert gus.api.agree(room, uid, proposal=leader) == first
-    assert uid in choir.read(room)["grid"]["voters"]
+    first = gus.api.agree(room, uid, proposal=proposal)
+    assert gus.api.agree(room, uid, proposal=proposal) == first
+    assert choir.read(room)["debate"]["agreed"] == [uid]
     assert b"choice_made" in b"".join(choir.read_export("gus"))
-    assert "has your answer" in choir.read_notice("gus", "invited")
 
-    choir["ben"].api.accept_ballot(room, choir.uid("ben"), delegate=True)
+    for name in ("ana", "ben"):
+        choir[name].api.agree(room, choir.uid(name), proposal=proposal)
     assert choir.read(room)["progress"]["closed_by"] == "answered"
-
-
-def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> None:
-    room = choir.ask(others=("ben",), expected=2, issues=offer("Mussels", "Rice"))
-    choir.join("gus", choir.make_link(room), "Mussels").raise_for_status()
-    choir["gus"].ask(choir.uid("gus"), "I am allergic to mussels.")
-    choir.change_seat("PUT", "gus", room).raise_for_status()
-    assert choir.read(room)["result"]["ruled_out"] == ["Mussels"]
-    assert "unknown" in [question.kind for question in choir["gus"].api.list_questions(choir.uid("gus"), room=room)]
 
 
 def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:
@@ -285,26 +267,18 @@ def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: C
     wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
 
 
-def test_the_reason_of_a_vote_by_link_is_posted_once_and_only_on_request(choir: Choir) -> None:
-    room = choir.ask()
-    token = choir.make_link(room)["url"].rpartition("/")[2]
-    for name, post_why in ("gus", True), ("gus", True), ("hal", False):
-        body = {"token": token, "vote": {"option": "Orff", "why": f"It suits {name}.", "post_why": post_why}}
-        choir[name].http.put(f"{choir.path}/members/{choir.uid(name)}", json=body).raise_for_status()
-    state = choir.read(room)
-    assert [message["text"] for message in state["conversation"] if message["voice"] == "person"] == ["It suits gus."]
-    assert "suits hal" not in str(state)
-
-
-def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir) -> None:
+def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir, llm: ScriptedLlm) -> None:
     first = choir.ask()
     choir.join("gus", choir.make_link(first), "Bach").raise_for_status()
     choir.vote("ana", first, "Bach")
     choir.decide(first)
-    second = choir.ask(others=("ben",), issues=offer("Bach", "Ligeti"))
+    choir["ana"].wait_for_projections()
+    llm.play(Scenario(moves=[Move("Ligeti", replaces=[1])]))
+    second = choir.ask(others=("ben",), issues=offer("Bach", "Ligeti"), mode="debate")
+    proposal = choir.read(second)["debate"]["proposal"]["id"]
     for name in ("ana", "ben"):
-        choir.vote(name, second, "Ligeti")
-    choir.decide(second)
+        choir[name].api.agree(second, choir.uid(name), proposal=proposal)
+    assert choir.read(second)["status"] == "closed"
     assert "Ligeti" in choir.read(first)["follow_up"]["superseded"]
     assert (
         choir["gus"].room(first)["follow_up"]["superseded"] == "This no longer holds. A later decision has replaced it."

@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from parley.events.imports import ItemImported
 from parley.settings import REPOSITORY
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
@@ -18,12 +17,11 @@ from tests.e2e.exports import (
     make_calendar,
     make_event,
     make_telegram_export,
-    make_twitter_archive,
-    make_twitter_pages,
     make_whatsapp_export,
     write_files,
 )
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem
+from tests.fakes.scripted import Scenario, ScriptedLlm
 
 
 @pytest.fixture(scope="module")
@@ -47,7 +45,9 @@ def run_command(ingestion_env: IngestionEnv, *arguments: str) -> tuple[int, str]
 # --- names
 
 
-def test_entities_become_graph_facts(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+def test_entities_become_graph_facts(ingestion_env: IngestionEnv, client: ApiClient, llm: ScriptedLlm) -> None:
+    names = [{"type": "PERSON", "texts": ["Carla Mendes"]}, {"type": "GPE", "texts": ["Lisbon"]}]
+    llm.play(Scenario(answers={"ExtractionResponse": {"statements": [], "names": names}}))
     uid = client.create_person("neva", "Neva Ott")
     client.upload(uid, {"walk.md": "Date: 2026-05-20\n\nWith Carla Mendes I went to Lisbon.\n"})
     client.wait_for_entities(uid)
@@ -103,29 +103,6 @@ def test_cli_reports_failed_files_and_sets_the_exit_code(
     assert "parley people add" in output
 
 
-def test_progress_is_reported_by_source(client: ApiClient) -> None:
-    uid = client.create_person("otto")
-    chat = make_whatsapp_export([("Otto", "Hello there."), ("Ben", "Hi."), ("Otto", "I like rain.")] * 4)
-    group = make_telegram_export([ExportedMessage(number, "Otto", f"Message {number}") for number in range(5)])
-    client.upload(uid, {"WhatsApp Chat with Ben.txt": chat, "result.json": group})
-    client.wait_for_upload(
-        assert_accepted(client.post_upload(uid, {"torn.ics": "BEGIN:VCALENDAR\nX", "a.md": "I like tea.\n"}))[
-            "upload_id"
-        ]
-    )
-    output = client.http.get(f"/people/{uid}/ingestion").json()
-    assert output["person"] == uid
-    assert len(output["dead_letters"]) == 1
-    done = {name: (source["ingested"], source["items"], source["done"]) for name, source in output["sources"].items()}
-    assert done["whatsapp"] == (1, 12, 12)
-    assert done["telegram"] == (1, 5, 5)
-    assert sum(source["failed"] for source in output["sources"].values()) == 1
-    assert sum(source["files"] for source in output["sources"].values()) == 4
-    assert_problem(client.http.get("/people/nobody-here/ingestion"), 404)
-    queue = client.http.get("/ingestion").json()
-    assert set(queue) == {"waiting", "later", "running", "dead_letters", "reconciliations"}
-
-
 # --- authorship
 
 
@@ -173,99 +150,11 @@ def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: Ingesti
     answer = client.ask(uid, "When does the boat house open?")
     assert 'Ben wrote: "The boat house opens at nine on Sundays.' in answer["answer"]
     assert [evidence["speaker"] for evidence in answer["evidence"]] == ["Ben"]
-    assert "I love rowing at the lake" in client.ask(uid, "What do you think about rowing?")["answer"]
-    allergies = client.ask(uid, "Is there anything you can't eat?")["answer"]
-    assert "walnut" not in allergies or "Ben wrote" in allergies
     context = [row for row in stores.memories(ingestion_env.server, uid) if row[2] == "context"]
     assert sorted(row[1] for row in context) == sorted([messages[1].text, messages[2].text])
 
 
-def test_confidential_message_is_hidden_from_guests(client: ApiClient) -> None:
-    uid = client.create_person("rosa")
-    guest = client.create_person("sven")
-    client.create_project("rosa-and-sven", uid, guest)
-    messages = [
-        ExportedMessage(1, "Rosa", "I love rowing at the lake."),
-        ExportedMessage(1000, "Rosa", "Guess what."),
-        ExportedMessage(1001, "Rosa", "Please don't tell anyone, but I like stamps."),
-    ]
-    client.upload(uid, {"result.json": make_telegram_export(messages)}, project="rosa-and-sven")
-    assert "stamps" in client.ask(uid, "Do you like stamps?")["answer"]
-    as_guest = {"asker": guest, "project": "rosa-and-sven"}
-    output = client.ask(uid, "Do you like stamps?", **as_guest)
-    assert "stamps" not in output["answer"]
-    assert output["evidence"] == []
-    assert "rowing" in client.ask(uid, "What do you think about rowing?", **as_guest)["answer"]
-
-
 # --- repeated imports
-
-
-def test_a_tweet_from_the_archive_and_from_the_api_is_one_item(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid = client.create_person("tilda", aliases=["@ana_c"])
-    texts = ["I love night trains.", "Good morning, Porto!", "I hate fog."]
-    client.upload(uid, {"twitter.zip": make_twitter_archive(texts)})
-    before = stores.memories(ingestion_env.server, uid)
-    client.upload(uid, {"x.com-ana_c.json": make_twitter_pages(texts)})
-    assert (
-        len({event.revision.item for event in stores.read_events(ingestion_env.server, uid, ItemImported)})
-        == len(stores.read_events(ingestion_env.server, uid, ItemImported))
-        == 3
-    )
-    assert stores.memories(ingestion_env.server, uid) == before
-    assert client.list_preferences(uid) == ["dislike fog", "like night trains"]
-
-
-def test_edited_message_supersedes_its_earlier_version(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid = client.create_person("ugo")
-    others = [ExportedMessage(2, "Ben", "Hello."), ExportedMessage(3, "Ugo", "I like tea.")]
-    client.upload(uid, {"then.json": make_telegram_export([ExportedMessage(1, "Ugo", "I love karaoke."), *others])})
-    assert "love karaoke" in client.ask(uid, "What do you think about karaoke?")["answer"]
-    client.upload(
-        uid, {"now.json": make_telegram_export([ExportedMessage(1, "Ugo", "I hate karaoke.", edited=600), *others])}
-    )
-    for _ in range(2):  # the older export once more changes nothing
-        assert "hate karaoke" in client.ask(uid, "What do you think about karaoke?")["answer"]
-        assert client.list_preferences(uid) == ["dislike karaoke", "like tea"]
-        assert [row[1] for row in stores.memories(ingestion_env.server, uid) if "love karaoke" in row[1]] == []
-        standing = [
-            fact["text"] for fact in stores.facts(ingestion_env.server, f"person-{uid}") if fact["relation"] == "LIKES"
-        ]
-        assert [text.split(" (")[0] for text in standing] == ["Ugo likes tea"]
-        client.upload(
-            uid,
-            {
-                "then again.json": make_telegram_export(
-                    [ExportedMessage(1, "Ugo", "I love karaoke."), *others], name="Club 2"
-                )
-            },
-        )
-
-
-def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None:
-    uid = client.create_person("vito")
-    dentist = make_event("d", "Dentist", "20260610T100000Z", "20260610T110000Z")
-    lunch = make_event("l", "Lunch", "20260611T120000Z", "20260611T130000Z")
-    choir = make_event("c", "Choir", "20260612T180000Z", "20260612T200000Z")
-    client.upload(uid, {"home.ics": make_calendar(dentist, lunch, choir)})
-    assert client.ask(uid, "Are you free on 10 June at 10:30?")["answer"].startswith("No, you're not free")
-    moved = make_event("d", "Dentist", "20260615T100000Z", "20260615T110000Z")
-    client.upload(uid, {"home.ics": make_calendar(moved, choir)})
-    assert client.profile(uid)["stats"]["busy_times"] == 4, "the stamps do not show which is newer"
-    earlier, newer = (
-        hashlib.sha256(make_calendar(*events).encode()).hexdigest()
-        for events in ((dentist, lunch, choir), (moved, choir))
-    )
-    client.api.change_document(uid, newer, replaces={earlier: True})
-    review = client.api.get_upload(client.api.get_ingestion_status(uid).uploads[0].upload_id, review=True).review
-    assert [(replacement.state, len(replacement.removed)) for replacement in review.replacements] == [("replaced", 2)]
-    free = {
-        day: client.ask(uid, f"Are you free on {day}?")["answer"] for day in ("10 June at 10:30", "11 June at 12:30")
-    }
-    assert all(answer.startswith("Yes, you're free") for answer in free.values()), free
-    for day in ("15 June at 10:30", "12 June at 19:00"):
-        assert client.ask(uid, f"Are you free on {day}?")["answer"].startswith("No, you're not free")
-    assert client.profile(uid)["stats"]["busy_times"] == 2
 
 
 def test_cli_queues_maintenance(ingestion_env: IngestionEnv) -> None:

@@ -1,4 +1,4 @@
-"""Processes are killed under load: nothing is lost or duplicated, and the server recovers."""
+"""Processes are killed or hang under load: nothing is lost or duplicated, and the server recovers."""
 
 import os
 import signal
@@ -13,7 +13,9 @@ from parley.client.calls import ServerEvent
 from parley.events.chat import MessageAnswered, MessageSent
 from tests.e2e import stores
 from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
+from tests.e2e.monitoring import wait_for_outage
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
+from tests.fakes.hanging import hanging
 
 ROUNDS = 2
 
@@ -176,3 +178,49 @@ def test_killed_store_restarts_with_nothing_lost_or_doubled(
     profile = ray_client.profile(uid)
     assert sum("sushi" in entry["description"] for entry in profile["entries"]) == 1
     assert (profile["stats"]["documents"], profile["stats"]["chat_turns"]) == (2, 4)
+
+
+def test_hanging_postgres_gives_503_and_stores_no_partial_message(
+    ray_client: ApiClient, ray_server: RunningServer
+) -> None:
+    uid = ray_client.create_person("frieda")
+    ray_client.upload(uid, {"a.md": LIKES_SUSHI})
+    ray_client.ask(uid, QUESTION)
+    before = ray_client.profile(uid)["stats"]["chat_turns"]
+    message = {"session_id": "frozen", "message_id": "m1"}
+    with hanging(ray_server.store_process("postgres").pid):
+        assert "postgres" in assert_problem(ray_client.http.get("/healthz"), 503)["detail"]
+        for _ in range(3):
+            response = ray_client.chat(uid, QUESTION, **message)
+            assert assert_problem(response, 503)["code"] == "SYNC_ERROR"
+            assert response.headers["retry-after"]
+    ray_client.wait_until_healthy()
+    assert "sushi" in ray_client.ask(uid, QUESTION, **message)["answer"]
+    assert ray_client.profile(uid)["stats"]["chat_turns"] == before + 2
+
+
+def test_hanging_graph_degrades_answers(ray_client: ApiClient, ray_server: RunningServer) -> None:
+    uid = ray_client.create_person("gerda")
+    ray_client.upload(uid, {"a.md": LIKES_SUSHI})
+    with hanging(ray_server.store_process("graph").pid):
+        wait_for_outage(ray_client, "redis", "graph")
+        answer = ray_client.ask(uid, QUESTION)
+        assert "sushi" in answer["answer"]
+        assert answer["missing_sources"] == ["facts"]
+        assert ray_client.stream_chat(uid, QUESTION)[-1].kind == "done"
+    ray_client.wait_until_healthy()
+    assert ray_client.ask(uid, QUESTION)["missing_sources"] == []
+
+
+def test_hanging_twin_host_is_reported_and_gives_503(ray_client: ApiClient, ray_server: RunningServer) -> None:
+    uid = ray_client.create_person("hanna")
+    ray_client.upload(uid, {"a.md": LIKES_SUSHI})
+    ray_client.ask(uid, QUESTION)
+    [host] = ray_server.descendants("ray::TwinHost")
+    with hanging(host):
+        wait_for_outage(ray_client, "memories", "graph")
+        assert assert_problem(ray_client.chat(uid, QUESTION), 503)["code"] == "RETRIEVAL_ERROR"
+    ray_client.wait_until_healthy()
+    answer = ray_client.ask(uid, QUESTION)
+    assert "sushi" in answer["answer"]
+    assert answer["missing_sources"] == []

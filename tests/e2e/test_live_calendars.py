@@ -11,12 +11,16 @@ import pytest
 from icalendar import Calendar
 
 from parley.system.processes import find_free_port
+from tests.e2e.agent_protocols import read_tool
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
+from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
+
+DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}
 
 
 @pytest.fixture
@@ -45,8 +49,9 @@ def radicale(tmp_path: Path) -> Iterator[httpx.Client]:
 
 
 def ask_status(client: ApiClient, person: str, time: str) -> str:
-    answer = client.ask(person, f"Am I free on {time}?")["answer"]
-    return "busy" if "not free" in answer else "free" if "calendar has nothing" in answer else "unknown"
+    day = DAYS[time]
+    answer = read_tool(client, person, "check_calendar", first_day=day, last_day=day)
+    return "busy" if "Choir" in answer else "free" if "calendar has nothing" in answer else "unknown"
 
 
 def wait_for_status(client: ApiClient, person: str, time: str, status: str) -> None:
@@ -101,8 +106,10 @@ def test_google_calendar_is_unknown_while_access_is_revoked(client: ApiClient) -
 
 
 def test_caldav_is_read_and_decisions_are_written_on_request(
-    ingestion_env: IngestionEnv, radicale: httpx.Client
+    ingestion_env: IngestionEnv, radicale: httpx.Client, llm: ScriptedLlm
 ) -> None:
+    mornings = entry("preferred", repeats=[{"rrule": "FREQ=DAILY", "hours": "08:00-12:00"}])
+    llm.play(Scenario(sentences={"I prefer mornings.": mornings}))
     client = ingestion_env.client
     team = Team(client, "caldav", *client.create_group("caldav", {"ana": {}, "ben": {}, "cleo": {}}))
     client.ask(team.ana, "I prefer mornings.")

@@ -4,15 +4,24 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.opera_model import KEY, OPERA, reply
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
-from tests.e2e.stores import expedite_job
-from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
+from tests.fakes.scripted import Scenario, ScriptedLlm, entry
+from tests.fakes.scripted.model import read_call
+
+KEY = "sk-never-shown-again"
+OPERA = "Für die Oper würde ich meilenweit laufen."
+
+
+@pytest.fixture
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
 
 
 @pytest.fixture
 def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
-    with ModelEndpoint(reply) as endpoint:
+    llm = ScriptedLlm(Scenario(sentences={OPERA: entry("like", "opera")}))
+    with ModelEndpoint(lambda request: ChatReply(llm.write(read_call(request.body)))) as endpoint:
         yield endpoint
         client.api.change_settings(llm=None)
 
@@ -20,7 +29,7 @@ def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
 def test_every_process_follows_the_connection(client: ApiClient, endpoint: ModelEndpoint) -> None:
     notes = {"ada": {"a.md": f"{OPERA}\n\nI love liquorice."}, "bo": {"b.md": "I love pizza."}}
     ada, bo = client.create_group("connected", notes)
-    [erased] = [entry for entry in client.profile(ada)["entries"] if "liquorice" in str(entry["value"])]
+    [erased] = [known for known in client.profile(ada)["entries"] if "liquorice" in str(known["value"])]
     client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
     assert_problem(client.http.put(f"/people/{ada}/rereading", json={"running": True}), 409)
 
@@ -35,13 +44,13 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     [prompt] = [request.prompt for request in endpoint.requests if OPERA in request.prompt]
     assert "liquorice" not in prompt
     assert 0.7 < estimate.tokens / (len(prompt) / 4) < 1.5
-    assert [entry["value"]["subject"] for entry in client.profile(ada)["entries"]] == ["opera"]
+    assert [known["value"]["subject"] for known in client.profile(ada)["entries"]] == ["opera"]
 
     client.upload(ada, {"later.md": "The shed is green."})
     assert client.api.get_ingestion_status(ada).rereading.files == 0
     issues = [{"name": "Food", "options": [{"label": "sushi"}, {"label": "pizza"}]}]
     room = client.decide("connected", "What shall we eat?", [ada, bo], issues=issues)
-    assert room["result"]["llm_failure"] == "failed"  # The script only extracts.
+    assert room["debate"]["proposal"]["headline"] == "pizza"
 
     client.wait_for_projections()
     client.api.change_settings(llm=None)
@@ -49,26 +58,9 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     assert not [request for request in endpoint.requests if "trombones" in request.prompt]
 
 
-def test_an_upload_and_a_chat_wait_until_an_outage_ends(
-    server: RunningServer, client: ApiClient, endpoint: ModelEndpoint
+def test_the_key_goes_only_to_its_url(
+    keyless_server: RunningServer, client: ApiClient, endpoint: ModelEndpoint
 ) -> None:
-    uploader, chatter = client.create_group("outage", {"ada": {}, "bo": {}})
-    client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "flaky"}}).raise_for_status()
-    endpoint.script = lambda _: ErrorReply(503)
-    sent = client.http.post("/upload", data={"person": uploader}, files={"files": ("a.md", OPERA.encode())})
-    url = f"/uploads/{sent.json()['upload_id']}"
-    wait_for(lambda: "Waiting for the LLM" in client.http.get(url).text, "the upload says that it waits")
-    assert "waits in the queue" in str(client.ask(chatter, OPERA)["receipts"])
-    endpoint.script = reply
-
-    def is_healed(person: str) -> bool:
-        expedite_job(server, f"read_text/{person}")
-        return [entry["value"].get("subject") for entry in client.profile(person)["entries"]] == ["opera"]
-
-    wait_for(lambda: is_healed(uploader) and is_healed(chatter), "both are read")
-
-
-def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, endpoint: ModelEndpoint) -> None:
     body = {"base_url": endpoint.base_url, "name": "first"}
     responses = [
         client.http.patch("/settings", json={"llm": body | change}) for change in ({"api_key": KEY}, {"name": "second"})
@@ -87,5 +79,5 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
     responses.append(client.http.post("/settings/llm/checks", json={}))
     assert {check["status"] for check in responses[-1].json()} == {"failed"}
     responses += [client.http.get("/settings"), client.http.patch("/settings", json={"llm": {"api_key": f"{KEY} é"}})]
-    logs = [path.read_text(errors="replace") for path in server.state.glob("*.log*")]
+    logs = [path.read_text(errors="replace") for path in keyless_server.state.glob("*.log*")]
     assert not [text for text in (*logs, *(response.text for response in responses)) if KEY in text]

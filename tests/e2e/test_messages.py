@@ -27,6 +27,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     asked = api.post_message("choir", person=jon, text="Which music: jazz or opera?")
     said = api.post_message("choir", person=ida, text="I love jazz. I hate opera.", replies_to=asked.id)
     assert api.post_message("choir", person=ida, text=said.text, replies_to=asked.id) == said
+    client.wait_for_jobs()
     assert (client.list_preferences(ida), client.list_preferences(jon)) == (["dislike opera", "like jazz"], [])
     answer = client.ask(jon, "What did Ida say about jazz?", project="choir")
     assert (said.id, "Ida") in [(evidence["id"], evidence["speaker"]) for evidence in answer["evidence"]]
@@ -34,7 +35,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     room = api.open_room(project="choir", question=asked.text, from_message=asked.id).room_id
     state = client.wait_for_result(room)
     assert (get_winner(state), state["config"]["from_message"]) == ("jazz", asked.id)
-    assert "dislike opera" in state["conversation"][0]["text"]
+    assert "hate opera" in state["conversation"][0]["text"]
     page = api.list_messages("choir", limit=1)
     earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
@@ -42,10 +43,11 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     api.post_message("choir", replaces=said.id, text="I love gospel. I love tango.")
     with closing(api.stream_messages("choir", last_event_id=page.last_event_id)) as events:
         assert [json.loads(next(events).data)["text"] for _ in range(2)] == ["", "I love gospel. I love tango."]
+    client.wait_for_jobs()
     assert client.list_preferences(ida) == ["like gospel", "like tango"]
     client.wait_for_projections()
     assert "I hate opera" not in str(api.list_memories(ida))
-    assert "dislike opera" not in str(client.room(room))
+    assert "hate opera" not in str(client.room(room))
 
     [tango] = [entry["id"] for entry in client.profile(ida)["entries"] if "tango" in entry["description"]]
     api.erase_memory(ida, tango)
@@ -66,6 +68,7 @@ def test_a_withdrawn_message_can_be_erased(server: RunningServer, client: ApiCli
     (eve, fay) = client.create_group("plot", {"eve": {}, "fay": {}})
     asked = api.post_message("plot", person=eve, text="Which crop: leeks or kale?")
     said = api.post_message("plot", person=fay, text="I love kale.\n\nThe leeks rotted in the zqxbed.")
+    client.wait_for_jobs()
     client.create_project("other-plot", eve, fay)
     with pytest.raises(Problem, match="no such message"):
         api.open_room(project="other-plot", question=asked.text, from_message=asked.id)

@@ -39,7 +39,7 @@ def test_dashboard_and_alerts_use_existing_metrics(client: ApiClient) -> None:
 
 def test_a_person_who_votes_counts_as_engaged(client: ApiClient) -> None:
     voter, _ = people = client.create_group("engaged", {"ana": {}, "ben": {}})
-    room = client.open_room("engaged", "Pizza or sushi?", people, wait_for_people=True)["room_id"]
+    room = client.open_room("engaged", "Pizza or sushi?", people, mode="poll", wait_for_people=True)["room_id"]
     before = read_metric(client, "people_engaged")
     client.api.cast_vote(room, voter, option="Pizza")
     assert before < read_metric(client, "people_engaged") < read_metric(client, "people")
@@ -102,7 +102,7 @@ def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
 def test_own_votes_resolve_a_room_without_quorum(client: ApiClient) -> None:
     uids = client.create_group("late", {"ana": {}, "ben": {}})
     issues = [{"name": "do", "options": make_options("Golf", "Rowing")}]
-    room = client.decide("late", "What?", uids, issues=issues, deadline_s=1e-9)
+    room = client.decide("late", "What?", uids, issues=issues, mode="poll", deadline_s=1e-9)
     assert room["result"]["outcome"] == "no_quorum"
     for uid in uids:
         client.api.cast_vote(room["room_id"], uid, option="Rowing", reopen=True)

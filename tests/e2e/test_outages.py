@@ -15,17 +15,15 @@ from graph import embedded_falkordb
 from parley.events.imports import EntitiesFound
 from parley.settings import Settings
 from serving.backup import create_backup
-from tests.e2e import sushi_model
 from tests.e2e.food_diary import QUESTION
 from tests.e2e.monitoring import get_connection, wait_for_outage
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_problem, running_server, wait_for
 from tests.e2e.stores import read_events
-from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.mem0_platform import KEY, Mem0Platform
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
 from tests.fakes.relay import Relay
 from tests.fakes.s3_storage import S3Storage
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
 from tests.fakes.web_site import page, web_site
 from tests.graph_fixtures import WordsEmbedder
 
@@ -33,27 +31,12 @@ type Relays = dict[str, Relay]
 
 WORDS = ("sushi", "gazpacho", "Reykjavik", "Gaivota", "bouldering", "sourdough", "attic")
 PAGES = {"/": page("Welcome to my own corner of the web.", "/more"), "/more": page("At home I bake. I love sourdough.")}
-CLAIMS = (
-    *(claim("like", f"love {thing}", thing) for thing in ("sushi", "bouldering", "sourdough")),
-    claim("dislike", "hate gazpacho", "gazpacho"),
-)
-SCRIPTS = sushi_model.SCRIPTS | {
-    "Consolidation": lambda _: {},
-    "ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS),
-}
 FAST_RETRIES = {
     "PARLEY_MODEL__RETRIES": "0",
     "PARLEY_INGESTION__RETRY_S": "0.2",
     "PARLEY_INGESTION__TRIES": "20",
     "PARLEY_PAUSE_SCALE": "0.0001",
 }
-
-
-def reply(request: Request) -> Reply:
-    """Play a working LLM. One that kept failing would leave the server degraded."""
-    if request.schema_name:
-        return ChatReply(SCRIPTS[request.schema_name](request))
-    return ChatReply("Good question, I am wondering too.")
 
 
 @pytest.fixture(scope="module")
@@ -69,7 +52,6 @@ def cloud() -> Mem0Platform:
 @pytest.fixture(scope="module")
 def relays(storage: S3Storage, cloud: Mem0Platform, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Relays]:
     servers = {
-        "model": ModelEndpoint(reply),
         "gemini": GeminiEndpoint(repeat(EntityReply({0: [("Olga", "PERSON")]}))),
         "site": web_site(PAGES),
     }
@@ -78,6 +60,8 @@ def relays(storage: S3Storage, cloud: Mem0Platform, tmp_path_factory: pytest.Tem
         stack.callback(embedded_falkordb.stop, folder := tmp_path_factory.mktemp("graph"))
         places = dict.fromkeys(("graph", "redis"), embedded_falkordb.start_or_join(folder))
         places |= {name: stack.enter_context(fake).base_url for name, fake in servers.items()}
+        llm = stack.enter_context(ScriptedEndpoint(Scenario(replies={"": "Good question, I am wondering too."})))
+        places["model"] = llm.environment["OPENAI_BASE_URL"]
         yield {name: stack.enter_context(Relay(place)) for name, place in places.items()}
 
 

@@ -9,17 +9,15 @@ from serving.auth.tokens import issue_local_token
 from serving.cli.console import describe_costs
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
-from tests.e2e.sushi_model import LIKES_SUSHI, Model
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
+from tests.e2e.food_diary import ALLERGIC
+from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 SERVER_BUDGET = 100_000
 type Clients = dict[str, ApiClient]
 
 
-def reply(request: Request) -> Reply:
-    if request.schema_name and "I ramble." in request.prompt:
-        return ChatReply("a " * SERVER_BUDGET)
-    return Model()(request)
+def waste_tokens(call: Call) -> object:
+    return {"statements": [], "waste": "word" * SERVER_BUDGET} if "I ramble." in call.texts else None
 
 
 @pytest.fixture(scope="module")
@@ -28,15 +26,15 @@ def people(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Clients]:
     settings |= {"PARLEY_INGESTION__VALUES_DELAY_S": "3600", **SINGLE_PROCESS, **NO_ENTITIES}
     settings["PARLEY_MODEL__NAME"] = "openai-chat:gpt-6-luna"  # which has a price
     with (
-        ModelEndpoint(reply) as endpoint,
-        running_server(tmp_path_factory.mktemp("payers"), OPENAI_BASE_URL=endpoint.base_url, **settings) as server,
+        ScriptedEndpoint(Scenario(answers={"ExtractionResponse": waste_tokens})) as llm,
+        running_server(tmp_path_factory.mktemp("payers"), **llm.environment | settings) as server,
     ):
         people = {uid: ApiClient.at(server.url, issue_local_token(server.state, uid)) for uid in ("ana", "ben")}
         for uid, client in people.items():
             client.create_person(uid)
         people["ben"].create_project("lunch", "ana", "ben")
         people["ana"].http.put("/projects/lunch/members/ana").raise_for_status()
-        people["ana"].upload("ana", {"a.md": LIKES_SUSHI}, "lunch")
+        people["ana"].upload("ana", {"a.md": ALLERGIC}, "lunch")
         yield people
         for client in people.values():
             client.http.close()

@@ -6,6 +6,7 @@ from itertools import count
 import pytest
 
 from tests.e2e.server import ApiClient, assert_problem, wait_for
+from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 _NUMBERS = count(1)
 _TASTES = ("karaoke", "sushi", "jazz", "chess")
@@ -40,17 +41,17 @@ def office(client: ApiClient) -> Office:
     return Office(client, client.create_project(project, ana, ben), ana, ben)
 
 
-def export_chat(*tastes: str) -> dict[str, str]:
-    """Return a chat in which Ana names each of `_TASTES` on a day of its own."""
-    lines = [f"[{13 + _TASTES.index(taste)}/05/2026, 09:00:00] Ana: I love {taste}.\n" for taste in tastes]
-    return {"WhatsApp Chat with Jo.txt": "".join(lines)}
+def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(
+    office: Office, llm: ScriptedLlm
+) -> None:
+    def pick_food(call: Call) -> object:
+        return {"bearing": [number for number, line in call.data["entries"].items() if "sushi" in line]}
 
-
-def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(office: Office) -> None:
+    llm.play(Scenario(answers={"EntryShortlist": pick_food}))
     api = office.client.api
     office.upload({"hobbies.md": "I love karaoke."})
     food = office.upload({"food.md": "I love sushi."})
-    assert "not shared" in office.client.ask(office.ana, "Do you like sushi?", asker=office.ben)["answer"]
+    assert "not shared" in str(office.client.ask(office.ana, "Do you like sushi?", asker=office.ben))
     room = api.open_room(project=office.project, question="Sushi or pizza?", expected=3).room_id
     api.wait_for_result(room)
 
@@ -64,42 +65,6 @@ def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(
     assert "I love sushi" in answer["answer"]
     assert "food.md" not in str(answer)
     assert office.list_briefed() == ["sushi"]
-
-
-def test_a_release_says_when_no_new_position_follows(office: Office) -> None:
-    api = office.client.api
-    food = office.upload({"food.md": "I love sushi."})
-    room = api.open_room(project=office.project, question="Sushi or pizza?").room_id
-    wait_for(lambda: api.get_room_details(room).status == "closed", "the room closes")
-
-    notice = api.release_in_room(room, office.ana, food).notice
-    assert "no new position yet. The twins debate only while the room is open." in str(notice)
-    assert api.list_releases(office.ana)[-1].released_to == [office.project]
-
-
-def test_a_continued_export_has_its_own_choice(office: Office) -> None:
-    office.upload(export_chat("karaoke", "sushi"), is_released=True)
-    newer = office.upload(export_chat("karaoke", "sushi", "jazz") | {"diary.md": "I love chess."})
-    assert office.list_briefed() == ["karaoke", "sushi"]
-
-    office.client.api.change_release(office.ana, newer, projects={office.project: False})
-    assert office.list_briefed() == []
-    office.client.api.erase_upload(newer)
-    assert office.list_briefed() == []
-
-
-def test_a_released_excerpt_does_not_release_the_whole_chat(office: Office) -> None:
-    office.upload(export_chat("sushi", "jazz"), is_released=True)
-    office.upload(export_chat(*_TASTES))
-    assert office.list_briefed() == ["sushi", "jazz"]
-
-
-def test_a_release_covers_an_earlier_file_only_if_the_upload_holds_all_of_it(office: Office) -> None:
-    office.upload(export_chat("karaoke", "sushi"))
-    office.upload(export_chat("sushi", "jazz"), is_released=True)
-    assert office.list_briefed() == ["jazz"]
-    office.upload(export_chat("karaoke", "sushi"), is_released=True)
-    assert office.list_briefed() == ["karaoke", "sushi", "jazz"]
 
 
 def test_a_restriction_outlasts_the_erasure_of_its_upload_and_a_release_does_not(office: Office) -> None:

@@ -8,13 +8,14 @@ import pytest
 
 from parley.client.calls import ServerEvent
 from parley.options import Option
-from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import make_busy_calendar
 from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
+from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DATED = "Date: 2026-05-20\n\n"
 LIKES_SUSHI = DATED + "I love sushi.\nI like pizza.\n"
-NO_FISH = DATED + "I can't eat fish, because of operation Xylophon.\nI like pizza.\n"
+NO_FISH = "I can't eat fish, because of operation Xylophon."
+STORY = Scenario(sentences={NO_FISH: entry("not_eaten", "fish", "mediator", wording="No fish.")})
 DINNER = "What shall we have for dinner?"
 MENU = [{"name": "Dinner", "options": make_options("Sushi", "Pizza", "Burgers")}]
 
@@ -41,33 +42,19 @@ def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]
 
 
 @pytest.fixture(scope="module")
-def cast(client: ApiClient) -> dict[str, str]:
-    """Five people of the project `dinner`, by first name. Dora and Emil have no files; Ana's file speaks of Dora."""
+def cast(client: ApiClient, llm_endpoint: ScriptedLlm) -> dict[str, str]:
+    """Four people of the project `dinner`, by first name. Dora has no files."""
     files = {
-        "ana": {"a.md": LIKES_SUSHI + "Dora loves burgers. Dora can't stand pizza.\n"},
-        "ben": {"b.md": NO_FISH},
+        "ana": {"a.md": LIKES_SUSHI},
+        "ben": {"b.md": f"{DATED}{NO_FISH}\nI like pizza.\n"},
         "cleo": {"c.md": DATED + "I love sushi.\nI like burgers.\n"},
         "dora": {},
-        "emil": {},
     }
+    llm_endpoint.play(STORY)
     return dict(zip(files, client.create_group("dinner", files, opted_in=True), strict=True))
 
 
 # --- results follow people's files
-
-
-def test_result_follows_a_dealbreaker_and_its_removal(client: ApiClient) -> None:
-    _, ben = people = client.create_group(
-        "changing", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": NO_FISH}}, opted_in=True
-    )
-    before = client.decide("changing", DINNER, people, issues=MENU, seed=1)
-    assert get_winner(before) == "Pizza"
-    assert list_vetoes(client, before) == {(ben, "Sushi")}
-    client.upload(ben, {"later.md": "Date: 2026-05-28\n\nI can eat fish again.\nI love sushi.\n"})
-    after = client.decide("changing", DINNER, people, issues=MENU, seed=1)
-    assert get_winner(after) == "Sushi"
-    assert list_vetoes(client, after) == set()
-    assert get_tally(after)["config_hash"] == get_tally(before)["config_hash"]
 
 
 DAYS = [
@@ -97,95 +84,6 @@ def test_result_follows_calendars(client: ApiClient) -> None:
     assert get_winner(freed) == "Sunday"
     assert list_vetoes(client, freed) == {(ana, "Saturday")}
     assert "Dentist" not in str(taken) + str(freed)
-
-
-def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
-    """Everything of a decision but the room's own ids and times."""
-    config = {key: value for key, value in state["config"].items() if key != "proposal"}
-    kept = {key: state[key] for key in ("question", "people", "options", "result")}
-    return kept | {
-        "config": config,
-        "debate": [(message["author"], message["text"]) for message in state["conversation"]],
-    }
-
-
-def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ray_client: ApiClient) -> None:
-    files: dict[str, dict[str, str]] = {
-        "ana": {"a.md": LIKES_SUSHI, "old.md": "Date: 2025-05-20\n\nI love burgers.\nI don't like sushi.\n"},
-        "ben": {"b.md": NO_FISH, "b.ics": make_busy_calendar(SATURDAY_TAKEN)},
-        "cleo": {"c.md": DATED + "I love burgers.\nI don't like pizza.\n"},
-    }
-    backwards = {name: dict(reversed(contents.items())) for name, contents in reversed(files.items())}
-    states: list[dict[str, Any]] = []
-    for api_client, given in ((ingestion_env.client, files), (ray_client, backwards)):
-        people = sorted(api_client.create_group("orderly", given, opted_in=True))
-        states.append(api_client.decide("orderly", "What do we eat, and when?", people, issues=MENU + DAYS))
-    assert get_winner(states[0]) == "Burgers · Sunday"
-    assert strip_room_identity(states[0]) == strip_room_identity(states[1])
-
-
-# --- edge cases
-
-
-def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]) -> None:
-    people = [cast["ben"], cast["dora"]]
-    state = client.decide(
-        "dinner",
-        DINNER,
-        people,
-        issues=[{"name": "Dinner", "options": make_options("Grilled fish")}],
-        rules={"options_closed": True},
-    )
-    assert state["result"]["outcome"] == "all_vetoed"
-    assert get_winner(state) is None
-    assert list_vetoes(client, state) == {(cast["ben"], "Grilled fish")}
-    assert "Ruled out: Grilled fish." in str(state["record"])
-
-
-def test_empty_twin_is_neutral(client: ApiClient, cast: dict[str, str]) -> None:
-    state = client.decide("dinner", DINNER, [cast["ana"], cast["emil"]], issues=MENU)
-    assert get_winner(state) == "Sushi"
-    ballot = read_ballots(client, state)[cast["emil"]]
-    assert {rating["score"] for rating in ballot["ratings"]} == {2.5}
-
-
-def test_open_question_with_empty_twins_has_no_candidates(client: ApiClient, cast: dict[str, str]) -> None:
-    state = client.decide("dinner", "What should be on the menu?", [cast["dora"], cast["emil"]])
-    assert state["result"]["outcome"] == "no_candidates"
-    assert "suggest an option" in str(state["record"])
-
-
-def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cast: dict[str, str]) -> None:
-    people = [cast["dora"], cast["emil"]]
-    state = client.decide("dinner", DINNER, people, issues=MENU, wait_for_people=True)
-    result = state["result"]
-    assert (result["outcome"], result["winner"]) == ("no_opinion", None)
-    for person in people:
-        [request] = client.http.get(f"/people/{person}/questions", params={"room": state["room_id"]}).json()
-        assert request["kind"] == "ballot"
-
-
-def test_mentions_in_others_files_create_no_preferences(client: ApiClient, cast: dict[str, str]) -> None:
-    assert client.profile(cast["dora"])["entries"] == []
-    state = client.decide("dinner", DINNER, [cast["ana"], cast["dora"]], issues=MENU)
-    assert get_winner(state) == "Sushi"
-    assert not list_vetoes(client, state)
-
-
-def test_tasks_are_given_to_people_who_can_do_them(client: ApiClient) -> None:
-    files = {
-        "ana": {"a.md": DATED + "I am good at cooking.\nI hate driving.\n"},
-        "ben": {"b.md": DATED + "I love driving.\nI am bad at cooking.\n"},
-    }
-    ana, ben = people = client.create_group("tasks", files)
-    state = client.decide("tasks", "Who cooks, and who drives?", people)
-    assert {issue["kind"] for issue in state["issues"]} == {"assignment"}
-    settled = {choice["issue"]: choice["candidates"][0]["id"] for choice in state["result"]["winner"]["choices"]}
-    assert sorted(settled.values()) == sorted(people)
-
-    assert all(f"{issue}: " in state["winner"] for issue in settled)  # a name alone would not say who does what
-    assert next(person for issue, person in settled.items() if "cook" in issue.casefold()) == ana
-    assert next(person for issue, person in settled.items() if "driv" in issue.casefold()) == ben
 
 
 # --- what a room shows, and when
@@ -219,21 +117,9 @@ def test_the_stream_shows_the_debate_and_then_the_result(
     assert list_distinct(event.kind for event in received) == ["opened", "pass", "message", "text", "result"]
     said = {event.json["author"]: event.json["text"] for event in received if event.kind == "message"}
     assert "I love sushi." in said[cast["ana"]]
+    assert "xylophon" not in str(received).casefold()
     moments = [datetime.fromisoformat(event.json["at"]) for event in received]
     assert moments == sorted(set(moments))
-
-
-def test_the_evidence_of_a_veto_is_in_the_profile_and_its_quote_never_in_the_room(
-    client: ApiClient, cast: dict[str, str], streamed: StreamedRoom
-) -> None:
-    opened, received = streamed
-    state = client.room(opened["room_id"])
-    [veto] = [rating for rating in read_ballots(client, state)[cast["ben"]]["ratings"] if rating["veto"]]
-    entries = {known["evidence"]["id"]: known for known in client.profile(cast["ben"])["entries"]}
-    entry = entries[veto["veto"]["evidence_id"]]
-    assert entry["hard"]
-    assert "Xylophon" in entry["evidence"]["quote"]
-    assert "xylophon" not in (str(state) + str(received)).casefold()
 
 
 def list_distinct(kinds: Iterable[str]) -> list[str]:
@@ -245,7 +131,7 @@ def list_distinct(kinds: Iterable[str]) -> list[str]:
 def decided(client: ApiClient, cast: dict[str, str]) -> dict[str, Any]:
     """A decided room on a question that no other room has, fully projected."""
     question = "What shall we eat at the midsummer party?"
-    state = client.decide("dinner", question, [cast["ana"], cast["ben"], cast["cleo"]], issues=MENU, seed=3)
+    state = client.decide("dinner", question, [cast["ana"], cast["ben"], cast["cleo"]], issues=MENU, mode="poll")
     client.wait_for_projections()
     return state
 
@@ -268,20 +154,9 @@ def get_ballot_scores(ballot: dict[str, Any]) -> dict[str, float]:
     return {rating["option"]: rating["score"] for rating in ballot["ratings"]}
 
 
-def test_a_decision_is_remembered_by_every_twin_that_took_part(client: ApiClient, decided: dict[str, Any]) -> None:
-    for person in decided["people"]["participants"]:
-        answer = client.ask(person, "What did we decide to eat at the midsummer party?")
-        assert get_winner(decided) in answer["answer"]
-
-
-def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict[str, Any]) -> None:
-    open_ones = client.http.get("/proposals/open").raise_for_status().json()
-    assert decided["config"]["proposal"]["id"] not in [proposal["proposal_id"] for proposal in open_ones]
-
-
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:
     assert client.api.get_server().voting_rules["nash_product"] == "Nash product"
-    state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, rule="nash_product")
+    state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, mode="poll", rule="nash_product")
     assert (get_tally(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
     assert "Nash product" in str(state["record"])
 

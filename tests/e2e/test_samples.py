@@ -5,7 +5,7 @@ import pytest
 from parley.client import Client, Problem
 from parley.identity import project_group
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, wait_for
 from tests.e2e.stores import facts, find_tables_holding
 
 
@@ -23,10 +23,11 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         client.upload(uid, {"plums.md": "I love plums."}, project=sample.project)
         own.post_message(sample.project, text="I love kites.")
         room = own.open_room(project=sample.project, question=sample.question, expected=4).room_id
-        own.agree(room, uid, proposal=own.wait_for_result(room).result.id)
-        assert own.wait_for_result(room).record.headline.startswith("Decided: curry")
+        own.agree(room, uid, proposal=client.wait_for_result(room)["debate"]["proposal"]["id"])
+        assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == "curry"
         own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4)
 
+        client.wait_for_jobs()
         receipt = own.erase_sample(uid)
         assert own.erase_sample(uid).id == receipt.id
         client.wait_for_projections()

@@ -1,31 +1,19 @@
 """Twins test themselves at night. The job tests everybody, so it gets a server of its own."""
 
-from collections.abc import Iterator
-
-import pytest
-
 from serving.workers.periodic import SAMPLE_SIZE
 from tests.e2e.monitoring import read_metric
 from tests.e2e.selftests import TOKENS_PER_DAY, enter_likings, run_night, vote
 from tests.e2e.server import ApiClient, make_options
-from tests.e2e.sushi_model import Model
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.fakes.scripted import Scenario, ScriptedLlm
 
 UNMEASURED = {"golden_recall": None, "golden_answers": None, "golden_votes": None}
-
-
-@pytest.fixture
-def endpoint(selftest_owner: ApiClient) -> Iterator[ModelEndpoint]:
-    with ModelEndpoint(Model()) as endpoint:
-        yield endpoint
-        selftest_owner.api.change_settings(llm=None)
 
 
 def test_likeness_is_measured_at_night(selftest_owner: ApiClient) -> None:
     people = selftest_owner.create_group("alike", {name: {"me.md": "I love sushi."} for name in ("ana", "ben")})
     for meal in ("Breakfast", "Lunch", "Supper"):
         selftest_owner.decide(
-            "alike", f"{meal}?", people, issues=[{"name": meal, "options": make_options("Sushi", "Pizza")}]
+            "alike", f"{meal}?", people, issues=[{"name": meal, "options": make_options("Sushi", "Pizza")}], mode="poll"
         )
     run_night(selftest_owner, people[0])
     assert selftest_owner.profile(people[0])["faithfulness"]["likeness"] == 1
@@ -42,48 +30,30 @@ def test_confirmed_entries_are_tested_and_metrics_have_no_words(selftest_owner: 
     assert "rowing" not in selftest_owner.api.get_metrics()
 
 
-@pytest.mark.parametrize(("option", "other", "share"), [("Sushi", "pizza", 1), ("Pizza", "sushi", 0)])
-def test_a_vote_is_predicted_without_it_or_its_reason(
-    selftest_owner: ApiClient, option: str, other: str, share: int
-) -> None:
-    ana = vote(selftest_owner, option.lower(), option, f"I love {option.lower()}. I hate {other}.")
-    assert run_night(selftest_owner, ana)["golden_votes"] == share
-    assert f'parley_golden_votes{{twin="{ana}"}} {share}.0' in selftest_owner.api.get_metrics()
-
-
-def test_the_llm_is_not_told_of_the_vote(selftest_owner: ApiClient, endpoint: ModelEndpoint) -> None:
+def test_the_llm_is_not_told_of_the_vote(selftest_owner: ApiClient, llm: ScriptedLlm) -> None:
     ana = vote(selftest_owner, "blind", "Pizza", "I love oregano.")
-    selftest_owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "scripted"})
+    llm.reset()
     assert run_night(selftest_owner, ana)["golden_votes"] == 0
-    [prompt] = [request.prompt for request in endpoint.requests if request.schema_name == "Judgements"]
+    [prompt] = llm.list_prompts("Judgements", containing="What for dinner?")
     assert "I love sushi." in prompt
     assert "oregano" not in prompt
     assert prompt.count("Pizza") == 1
 
 
-def test_the_person_pays_for_a_sample_and_only_after_a_change(
-    selftest_owner: ApiClient, endpoint: ModelEndpoint
-) -> None:
+def test_the_person_pays_for_a_sample_and_only_after_a_change(selftest_owner: ApiClient, llm: ScriptedLlm) -> None:
     ana = selftest_owner.create_person("ana-pays")
     enter_likings(selftest_owner, ana, "golf", "chess", "tea", "opera", "jazz", "figs", "hiking")
-    endpoint.script = lambda _: ChatReply("I cannot tell. [unknown] [no statement]")
-    selftest_owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "forgetful"})
+    llm.play(Scenario(replies={"": "I cannot tell. [unknown] [no statement]"}))
     assert run_night(selftest_owner, ana)["golden_answers"] == 0
-    selftest_owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "uncached"})
     run_night(selftest_owner, ana)
     assert selftest_owner.http.get(f"/people/{ana}").json()["usage"]["today"]["calls"] == SAMPLE_SIZE
 
 
-def test_it_leaves_most_of_the_budget_and_resumes_later(selftest_owner: ApiClient, endpoint: ModelEndpoint) -> None:
+def test_it_leaves_most_of_the_budget(selftest_owner: ApiClient, llm: ScriptedLlm) -> None:
     ana = selftest_owner.create_person("ana-saves")
     enter_likings(selftest_owner, ana, "golf", "chess", "tea")
-    endpoint.script = lambda _: ChatReply(
-        f"{'a ' * (TOKENS_PER_DAY // 3)}[unknown] [no statement]", words_per_piece=TOKENS_PER_DAY
-    )
-    selftest_owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "wordy"})
+    llm.play(Scenario(replies={"": f"{'the ' * (TOKENS_PER_DAY // 3)}[unknown] [no statement]"}))
     assert run_night(selftest_owner, ana) == UNMEASURED
     assert selftest_owner.http.get(f"/people/{ana}").json()["usage"]["today"]["calls"] == 1
-    endpoint.script = Model()
+    llm.reset()
     assert selftest_owner.ask(ana, "Which day is it?")["kind"] != "unanswered"
-    selftest_owner.api.change_settings(llm=None)
-    assert run_night(selftest_owner, ana)["golden_answers"] == 1

@@ -28,6 +28,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     "OccasionFits": twin.judge_occasions,
     "DetectedCommand": twin.read_command,
     "SelectedTargets": twin.select_targets,
+    "WrittenSummary": twin.summarise,
     "ToldOutcome": lambda call, _: {"reply": " ".join(call.data["receipts"])},
 }
 _FIXED: dict[str | None, object] = {
@@ -36,7 +37,6 @@ _FIXED: dict[str | None, object] = {
     "EntityResponse": {"texts": []},
     "Ideas": {"ideas": [], "lacking": [], "group_question": ""},
     "WrittenSearches": {"searches": []},
-    "WrittenSummary": {"summary": "They chatted with their twin.", "citations": [1]},
     "WrittenValues": {"values": []},
 }
 

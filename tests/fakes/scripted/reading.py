@@ -20,6 +20,7 @@ _PHRASES: dict[str, Json] = {
     "hate": entry("dislike", strength=1),
     "dislike": entry("dislike", strength=1),
     "don't like": entry("dislike"),
+    "can't stand": entry("dislike", strength=1),
     "am afraid of": entry("dislike", audience="self", strength=1),
     "secretly love": entry("like", audience="mediator", strength=1),
     "secretly hate": entry("dislike", audience="mediator", strength=1),

@@ -127,13 +127,13 @@ def judge_occasions(call: Call, _: Scenario) -> Json:
 
 
 def _read_lines(context: str) -> dict[str, str]:
-    """Return the numbered JSON lines of a chat's context, each as its first text."""
+    """Return the numbered JSON lines of a chat's context, each as its main text."""
     lines = {}
     for line in context.splitlines():
         if line.startswith('{"id"'):
             fields = json.loads(line)
             number = str(fields.pop("id"))
-            lines[number] = str(next(iter(fields.values()), ""))
+            lines[number] = fields.get("entry") or fields.get("text") or max(map(str, fields.values()), key=len)
     return lines
 
 
@@ -152,6 +152,12 @@ def chat(call: Call, scenario: Scenario) -> str:
     cited = _find_bearing(evidence, message) or [int(number) for number in evidence]
     sentences = [f"{_say(evidence, [number]).rstrip('.')} [{number}]." for number in cited[:3]]
     return " ".join(sentences or ["I do not know. [unknown]"]) + " [no statement]"
+
+
+def summarise(call: Call, _: Scenario) -> Json:
+    """Sum up a chat in its first sentence."""
+    first = next(line for line in call.prompt.splitlines() if line.startswith('{"n"'))
+    return {"summary": json.loads(first)["text"], "citations": [1]}
 
 
 def read_command(call: Call, _: Scenario) -> Json:

@@ -5,7 +5,6 @@ import signal
 from collections.abc import Iterator
 from contextlib import closing
 from threading import Event
-from typing import override
 
 import psutil
 import pytest
@@ -14,38 +13,19 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from scenarios.demo.command import list_twin_actors
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
+from tests.e2e.food_diary import ALLERGIC
 from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
-from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
+from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 ANA = "ana-dinner"
 BEN = "ben-dinner"
 
 
-class PausedModel(ModelEndpoint):
-    """Holds back the twins' replies in a debate, which keeps their actors busy, until `resume` is set."""
-
-    def __init__(self) -> None:
-        self.replies = list[Request]()
-        self.resume = Event()
-        super().__init__(Model())
-
-    @override
-    def reply_to(self, request: Request) -> Reply:
-        if request.schema_name == "Speech" and '"debate"' in request.prompt:
-            self.replies.append(request)
-            self.resume.wait()
-        elif request.schema_name == "Speech":  # Only a twin with an entry in reserve is asked to reply.
-            return ChatReply({"text": "Something fresh, please.", "used": [1], "reserve": [2]})
-        return super().reply_to(request)
-
-
 @pytest.fixture(scope="module")
-def model() -> Iterator[PausedModel]:
-    with PausedModel() as model:
+def model() -> Iterator[ScriptedEndpoint]:
+    with ScriptedEndpoint() as model:
         yield model
-        model.resume.set()
 
 
 @pytest.fixture(scope="module")
@@ -56,10 +36,10 @@ def collector() -> Iterator[HttpServer]:
 
 @pytest.fixture(scope="module")
 def actor_server(
-    model: PausedModel, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
+    model: ScriptedEndpoint, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[RunningServer]:
     settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_IDLE_S": "10", **NO_ENTITIES, **NO_COMPACTION}
-    settings |= {"OPENAI_BASE_URL": model.base_url, "OPENAI_API_KEY": "sk-scripted"}
+    settings |= model.environment
     settings |= {"OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url, "OTEL_BSP_SCHEDULE_DELAY": "200"}
     with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
         yield server
@@ -70,7 +50,7 @@ def api(actor_server: RunningServer) -> Iterator[ApiClient]:
     api = ApiClient.at(actor_server.url)
     with closing(api.http):
         assert list_actors(actor_server) == {}
-        files = {"ana": {"a.md": f"{LIKES_SUSHI}I like pizza.\n"}, "ben": {"b.md": "I like pizza.\nI love sushi.\n"}}
+        files = {"ana": {"a.md": f"{ALLERGIC}I like pizza.\n"}, "ben": {"b.md": "I like pizza.\nI love sushi.\n"}}
         api.create_group("dinner", files)
         for person in (ANA, BEN):
             api.opt_in(person, "dinner")
@@ -86,21 +66,27 @@ def has_embedder(pid: int) -> bool:
 
 
 def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
-    api: ApiClient, actor_server: RunningServer, model: PausedModel
+    api: ApiClient, actor_server: RunningServer, model: ScriptedEndpoint
 ) -> None:
+    resume = Event()
+
+    def hold_answer(_: Call) -> None:
+        resume.wait(120)
+
+    model.play(Scenario(open_questions=["Who loves sushi?"], answers={"OpenAnswers": hold_answer}))
     room = api.open_room("dinner", "Sushi or Peanut curry?", [ANA, BEN])["room_id"]
-    wait_for(lambda: len(model.replies) >= 2, "both twins are writing a reply")
+    wait_for(lambda: len(model.list_prompts("OpenAnswers")) >= 2, "both twins are writing a reply")
     before = list_actors(actor_server)
     [host] = actor_server.descendants("ray::TwinHost")
     assert before.keys() == {f"twin/{ANA}", f"twin/{BEN}"}
     assert [has_embedder(pid) for pid in (host, *before.values())] == [True, False, False]
 
     os.kill(before[f"twin/{ANA}"], signal.SIGKILL)
-    wait_for(lambda: len(model.replies) >= 3, "the reply is written again")
+    wait_for(lambda: len(model.list_prompts("OpenAnswers")) >= 3, "the reply is written again")
     after = list_actors(actor_server)
     assert [name for name in before if after[name] != before[name]] == [f"twin/{ANA}"]
 
-    model.resume.set()
+    resume.set()
     state = api.wait_for_result(room)
     assert get_winner(state) == "Sushi"
     assert sorted(message["author"] for message in state["conversation"] if message["kind"] == "position") == [ANA, BEN]
@@ -122,22 +108,22 @@ def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiCl
         names = {span.span_id: span.name for span in spans}
         return {span.name: names.get(span.parent_span_id) for span in spans}
 
-    wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat gpt-6-luna"), "twin.reply")
+    wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat scripted"), "twin.reply")
     wanted["twin.reply"] = "POST /twin/{uid}/chat"
     wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
     assert not any(word in request.body for request in collector.requests for word in (b"sushi", b"ana-dinner"))
 
 
 def test_an_answers_tokens_and_cost_cross_the_processes(api: ApiClient) -> None:
-    *tokens, done = api.stream_chat(ANA, "What do you like to eat?")
-    assert "Sushi, always" in "".join(token.json["text"] for token in tokens)
-    assert done.json["cost"]["calls"] == 2  # the answer and the extraction
+    *tokens, done = api.stream_chat(ANA, "Do you like sushi?")
+    assert "Loves sushi" in "".join(token.json["text"] for token in tokens)
+    assert done.json["cost"]["calls"] == 1
 
 
 def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
     wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
     answer = api.ask(ANA, "Do you love sushi?")
-    assert answer["answer"].startswith("Sushi, always")
+    assert answer["answer"].startswith("Loves sushi")
     assert answer["evidence"]
 
 
