@@ -101,13 +101,13 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
     change = ReleaseChanged(source=source, projects={project: True}, room=None if is_member else id)
     await services.twin(uid).call(ProfileEditor.change_release, change, new_transaction())
 
+    if view.config.has_debate or view.config.has_statements:  # Otherwise a pass would keep the twin's position.
+        await services.rooms.submit(id, ProfileChanged(person=uid), key=new_transaction())
     if view.config.has_debate:
         try:
             await request_pass(services, access, id)
         except RequestError as refusal:
             return RoomReleaseOut(notice=f"Saved, but your twin writes no new position yet. {refusal.describe()}")
-    elif view.config.has_statements:
-        await services.rooms.submit(id, ProfileChanged(person=uid), key=new_transaction())
     return RoomReleaseOut(notice=None)
 
 
