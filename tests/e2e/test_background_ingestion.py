@@ -1,7 +1,7 @@
 """Background ingestion: the watched folder, connectors and nightly jobs."""
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
 import pytest
 
@@ -154,10 +154,7 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
     stores.append(
         ingestion_env.server, [build_message_event(make_turn(uid, "It is raining in Porto again.", winter))], winter
     )
-    stores.append(
-        ingestion_env.server, [build_message_event(make_turn(uid, "I love rain.", winter + timedelta(days=1)))], winter
-    )
-    client.ask(uid, "What do you think about rain?", session_id="today")
+    client.ask(uid, "I love rain.", session_id="today")
     client.wait_for_projections()
     before = {row[1] for row in stores.memories(ingestion_env.server, uid)}
     assert "It is raining in Porto again." in before
@@ -167,10 +164,10 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
         return {row[1] for row in stores.memories(ingestion_env.server, uid)}
 
     wait_for(lambda: "It is raining in Porto again." not in list_remembered(), "what has expired is trimmed")
-    assert list_remembered() == {"I love rain.", "What do you think about rain?"}
+    assert list_remembered() == {"I love rain."}
     kept = [event.session_id for event in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
-    assert kept == ["winter", "winter", "today", "today"]
-    assert client.profile(uid)["stats"]["chat_turns"] == 4
+    assert kept == ["winter", "today", "today"]
+    assert client.profile(uid)["stats"]["chat_turns"] == 3
     assert client.list_preferences(uid) == ["like rain"]
 
 

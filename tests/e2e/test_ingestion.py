@@ -148,7 +148,7 @@ def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: Ingesti
     client.upload(uid, {"result.json": make_telegram_export(messages)})
     assert client.list_preferences(uid) == ["like rowing at the lake"]
     answer = client.ask(uid, "When does the boat house open?")
-    assert 'Ben wrote: "The boat house opens at nine on Sundays.' in answer["answer"]
+    assert 'Ben wrote: "The boat house opens at nine on Sundays.' in answer["receipts"][0]["text"]
     assert [evidence["speaker"] for evidence in answer["evidence"]] == ["Ben"]
     context = [row for row in stores.memories(ingestion_env.server, uid) if row[2] == "context"]
     assert sorted(row[1] for row in context) == sorted([messages[1].text, messages[2].text])

@@ -64,7 +64,7 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
             client.ask(ben, "Who loves sushi and hiking?"),
         ]
         assert all("hiking" in answer["answer"] for answer in answers[:2])
-        return ["sushi" in str(answer) for answer in answers]
+        return ["I love sushi" in str(answer) for answer in answers]
 
     assert mentions_sushi() == [True, True, True]
     correct(client, ana, "sushi", change)

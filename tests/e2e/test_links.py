@@ -129,6 +129,7 @@ def test_asking_again_and_reopening_revive_no_link(choir: Choir) -> None:
     ana.api.leave_project(choir.id, choir.uid("ben"))
 
     choir.join("ben", choir.make_link()).raise_for_status()
+    choir.change_seat("PUT", "ben", first).raise_for_status()
     choir.decide(first)
     ana.api.reopen_room(first)
     for organiser in ("ana", "ben"):

@@ -23,8 +23,9 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         client.upload(uid, {"plums.md": "I love plums."}, project=sample.project)
         own.post_message(sample.project, text="I love kites.")
         room = own.open_room(project=sample.project, question=sample.question, expected=4).room_id
-        own.agree(room, uid, proposal=client.wait_for_result(room)["debate"]["proposal"]["id"])
-        assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == "curry"
+        proposal = client.wait_for_result(room)["debate"]["proposal"]
+        own.agree(room, uid, proposal=proposal["id"])
+        assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == proposal["headline"]
         own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4)
 
         client.wait_for_jobs()

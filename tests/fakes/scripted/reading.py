@@ -75,8 +75,9 @@ def parse_question(call: Call, scenario: Scenario) -> Json:
         if asked["type"] == "open_time":
             written.clear()
             written |= {"type": "open_time", "name": asked["name"]}
-        elif asked["type"] == "choice":  # Code adds their times and prices.
-            written["options"] = [{"label": option["label"]} for option in asked["options"]]
+        elif asked["type"] == "choice":
+            read = zip(written["options"], asked["options"], strict=False)
+            written["options"] = [option | {"label": listed["label"], "facts": []} for option, listed in read]
     return {"issues": issues, "title": parsed.title, "rules": parsed.rules.model_dump(exclude_defaults=True)}
 
 

@@ -155,9 +155,9 @@ def chat(call: Call, scenario: Scenario) -> str:
 
 
 def summarise(call: Call, _: Scenario) -> Json:
-    """Sum up a chat in its first sentence."""
-    first = next(line for line in call.prompt.splitlines() if line.startswith('{"n"'))
-    return {"summary": json.loads(first)["text"], "citations": [1]}
+    """Sum up a chat in its last sentence."""
+    *_, last = (json.loads(line) for line in call.prompt.splitlines() if line.startswith('{"n"'))
+    return {"summary": last["text"], "citations": [last["n"]]}
 
 
 def read_command(call: Call, _: Scenario) -> Json:
