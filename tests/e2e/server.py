@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, Self
 
 import httpx
+import psutil
 from pydantic import TypeAdapter
 
 from parley.client import Client, Timeouts
@@ -62,6 +63,10 @@ class RunningServer:
     def descendants(self, prefix: str) -> list[int]:
         """Return the pids of the server's processes whose command line starts with `prefix`."""
         return [pid for pid in list_process_tree(self.pid) if read_command_line(pid).startswith(prefix)]
+
+    def find_raylet(self) -> psutil.Process:
+        [pid] = [pid for pid in list_process_tree(self.pid) if "/raylet/raylet" in read_command_line(pid)]
+        return psutil.Process(pid)
 
     def list_processes(self) -> list[int]:
         """Return the pids of the supervisor, the embedded stores and all their descendants."""

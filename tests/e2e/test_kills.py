@@ -4,18 +4,29 @@ import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from threading import Event
 from typing import Any
 
 import httpx
 import pytest
 
-from parley.client.calls import ServerEvent
 from parley.events.chat import MessageAnswered, MessageSent
+from parley.system.processes import ProcessId
 from tests.e2e import stores
 from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
 from tests.e2e.monitoring import wait_for_outage
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
+from tests.e2e.server import (
+    ApiClient,
+    RunningServer,
+    assert_accepted,
+    assert_problem,
+    get_winner,
+    make_options,
+    start_server,
+    wait_for,
+)
 from tests.fakes.hanging import hanging
+from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 ROUNDS = 2
 
@@ -108,7 +119,7 @@ def test_killed_projector_resumes(ray_client: ApiClient, ray_server: RunningServ
     uid = ray_client.create_person("sisyphus")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
     kill(*wait_for(lambda: ray_server.descendants("ray::ProjectorHost"), "the projector is running"))
-    ray_client.ask(uid, "I'm allergic to kiwi now.")
+    ray_client.ask(uid, "I am allergic to kiwi.")
     ray_client.wait_for_projections()
     stats = ray_client.profile(uid)["stats"]
     assert stats["position"] == stats["head"]
@@ -126,31 +137,27 @@ def test_stream_ends_once_when_its_twin_is_killed(ray_client: ApiClient, ray_ser
     assert events[-1].json == ray_client.ask(uid, QUESTION, **message)
 
 
-def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient, ray_server: RunningServer) -> None:
-    files = {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "Date: 2026-05-20\n\nI like pizza.\n"}}
+def test_killed_debate_resumes_and_posts_every_position_once(
+    ray_client: ApiClient, ray_server: RunningServer, llm: ScriptedLlm
+) -> None:
+    files = {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "Date: 2026-05-20\n\nI hate pizza.\n"}}
     people = ray_client.create_group("resumed", files, opted_in=True)
-    request = {"issues": [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}], "seed": 4}
-    undisturbed = ray_client.decide("resumed", "What shall we have for dinner?", people, **request)
+    is_killed = Event()
 
-    def kill_before_result() -> tuple[str, list[ServerEvent]] | None:
-        """Open a room and kill its host in mid-debate. Return its ID and events, or None if it finished first."""
-        pids = wait_for(lambda: ray_server.descendants("ray::ProjectorHost"), "the rooms' host is running")
-        room = ray_client.open_room("resumed", "What shall we have for dinner?", people, **request)["room_id"]
-        events = []
-        undecided = None
-        for event in ray_client.events(room):
-            events.append(event)
-            if event.kind == "pass" and undecided is None:
-                kill(*pids)
-                undecided = ray_client.room(room)["result"] is None
-        return (room, events) if undecided else None
+    def hold_proposal(_: Call) -> None:
+        is_killed.wait(120)
 
-    room, events = wait_for(kill_before_result, "a room's process is killed before its result")
+    llm.play(Scenario(answers={"MediatorText": hold_proposal}))
+    room = ray_client.open_room("resumed", "Dinner: pizza or sushi?", people)["room_id"]
+    wait_for(lambda: llm.list_prompts("MediatorText", containing="pizza or sushi"), "the mediator is writing")
+    kill(*ray_server.descendants("ray::ProjectorHost"))
+    is_killed.set()
+
+    events = list(ray_client.events(room))
     state = ray_client.wait_for_result(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
-    assert sorted(message["author"] for message in state["conversation"]) == sorted(people)
-    assert state["result"]["tally"]["present"] == len(people)
-    assert state["result"] == undisturbed["result"]
+    assert sorted(said["author"] for said in state["conversation"] if said["kind"] == "position") == people
+    assert get_winner(state) == "sushi"
 
 
 @pytest.mark.parametrize("store", ["postgres", "graph"])
@@ -224,3 +231,18 @@ def test_hanging_twin_host_is_reported_and_gives_503(ray_client: ApiClient, ray_
     answer = ray_client.ask(uid, QUESTION)
     assert "sushi" in answer["answer"]
     assert answer["missing_sources"] == []
+
+
+def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ray_client: ApiClient) -> None:
+    message = {"session_id": "before", "message_id": "m1"}
+    before = ray_client.ask(ray_client.create_person("otto"), "I love sushi.", **message)
+    embedded = [ray_server.store_process(name) for name in ("postgres", "graph")]
+    workers = [process for process in map(ProcessId.find, ray_server.descendants("ray::")) if process]
+    os.kill(ray_server.find_raylet().pid, signal.SIGKILL)
+    wait_for(lambda: "Ray has died" in (ray_server.state / "parley.log").read_text(), "the supervisor notices")
+    assert workers
+    assert not any(worker.running for worker in workers)
+    assert start_server(ray_server.state, ray_server.now) == ray_server, "it recovered by itself, on the same port"
+    assert [ray_server.store_process(name) for name in ("postgres", "graph")] == embedded
+    assert ray_client.ask("otto", "I love sushi.", **message) == before
+    assert ray_client.list_preferences("otto") == ["like sushi"]

@@ -1,7 +1,5 @@
-"""Start-up of a server on a local Ray, its exposure to other users, and recovery when Ray dies."""
+"""Start-up of a server on a local Ray, and its exposure to other users."""
 
-import os
-import signal
 from contextlib import suppress
 from ipaddress import ip_address
 from pathlib import Path
@@ -11,17 +9,12 @@ import httpx
 import psutil
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from parley.system.processes import ProcessId, list_process_tree, read_command_line
+from parley.system.processes import list_process_tree, read_command_line
 from tests.e2e.conftest import Startup
-from tests.e2e.server import ApiClient, RunningServer, start_server, wait_for
+from tests.e2e.server import ApiClient, RunningServer
 
 GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
 RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"
-
-
-def find_raylet(server: RunningServer) -> psutil.Process:
-    [pid] = [pid for pid in list_process_tree(server.pid) if "/raylet/raylet" in read_command_line(pid)]
-    return psutil.Process(pid)
 
 
 def read_option(process: psutil.Process, name: str) -> str:
@@ -58,7 +51,7 @@ def test_requests_during_start_up_are_served_or_can_be_retried(ray_startup: Star
 
 
 def test_ray_requires_the_servers_token(ray_server: RunningServer) -> None:
-    gcs = read_option(find_raylet(ray_server), "--gcs-address")
+    gcs = read_option(ray_server.find_raylet(), "--gcs-address")
     assert gcs.startswith("127.0.0.1:")
     token = (ray_server.state / "ray.token").read_text()
     reply = call_ray(gcs, GCS, token)
@@ -99,18 +92,3 @@ def test_state_folder_is_private_after_use(ray_server: RunningServer, ray_client
     ray_client.upload(ray_client.create_person("ida"), {"a.md": "I like tea.\n"})
     ray_client.ask("ida", "What do you like?")
     assert [path for path in (ray_server.state, *ray_server.state.rglob("*")) if is_accessible_to_others(path)] == []
-
-
-def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ray_client: ApiClient) -> None:
-    message = {"session_id": "before", "message_id": "m1"}
-    before = ray_client.ask(ray_client.create_person("otto"), "I love sushi.", **message)
-    stores = [ray_server.store_process(name) for name in ("postgres", "graph")]
-    workers = [process for process in map(ProcessId.find, ray_server.descendants("ray::")) if process]
-    os.kill(find_raylet(ray_server).pid, signal.SIGKILL)
-    wait_for(lambda: "Ray has died" in (ray_server.state / "parley.log").read_text(), "the supervisor notices")
-    assert workers
-    assert not any(worker.running for worker in workers)
-    assert start_server(ray_server.state, ray_server.now) == ray_server, "it recovered by itself, on the same port"
-    assert [ray_server.store_process(name) for name in ("postgres", "graph")] == stores
-    assert ray_client.ask("otto", "I love sushi.", **message) == before
-    assert ray_client.list_preferences("otto") == ["like sushi"]

@@ -9,7 +9,7 @@ from evals.temporary_server import wait_until
 from parley.client.models import CompletionMessage
 from tests.e2e import stores
 from tests.e2e.food_diary import ALLERGIC
-from tests.e2e.server import ApiClient, RunningServer, get_winner, wait_for
+from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.scripted import Scenario, ScriptedLlm
 
 ANA = "ana-modelled"
@@ -63,7 +63,7 @@ def test_private_session_is_not_in_a_guests_prompt(client: ApiClient, llm: Scrip
 
 
 @pytest.mark.parametrize(
-    ("change", "parses"), [({}, 1), ({"question": "Sushi or Kare-kare, then?"}, 2), ({"reading": "förged"}, 2)]
+    ("change", "parses"), [({}, 1), ({"question": "Sushi or Kare-kare ?"}, 2), ({"reading": "förged"}, 2)]
 )
 def test_an_unchanged_preview_is_not_parsed_again(
     client: ApiClient, llm: ScriptedLlm, change: dict[str, str], parses: int
@@ -107,13 +107,13 @@ def test_file_is_extracted_once_per_person(client: ApiClient) -> None:
 
 def test_after_the_mediator_has_failed_the_organiser_tries_again(client: ApiClient, llm: ScriptedLlm) -> None:
     llm.play(Scenario(answers={"MediatorText": "No JSON at all."}))
-    room = client.open_room("modelled", "Sushi or peanut curry?", [ANA, BEN])["room_id"]
+    room = client.open_room("modelled", "Sushi or peanut curry?", [ANA, BEN], wait_for_people=True)["room_id"]
     wait_for(lambda: client.room(room)["debate"]["has_failed"], "the room says that it has no proposal")
 
     llm.reset()
     client.api.request_pass(room)
-    wait_for(lambda: client.room(room)["status"] == "closed", "the next pass decides")
-    assert get_winner(client.room(room)) == "Sushi"
+    proposal = wait_for(lambda: client.room(room)["debate"]["proposal"], "the next pass proposes")
+    assert proposal["headline"] == "Sushi"
 
 
 def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(

@@ -11,8 +11,9 @@ from graph import embedded_falkordb
 from memory import embedded_postgres
 from parley.client.models import GoldenFact, ReconciliationReport
 from parley.settings import REPOSITORY
+from tests.e2e.conftest import IngestionEnv
 from tests.e2e.monitoring import read_metric
-from tests.e2e.server import ApiClient, RunningServer, make_options, wait_for
+from tests.e2e.server import ApiClient, make_options, wait_for
 from tests.e2e.stores import facts, memories
 
 NOTES = "I love rowing.\n\nI hate golf.\n\nI love eels.\n\nMy boat is called Gaivota.\n"
@@ -68,11 +69,9 @@ def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     )
 
 
-def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
-    ray_server: RunningServer, ray_client: ApiClient
-) -> None:
-    server = ray_server
-    client = ray_client
+def test_damaged_projections_are_repaired_without_restoring_forgotten_data(ingestion_env: IngestionEnv) -> None:
+    server = ingestion_env.server
+    client = ingestion_env.client
     uid, other = client.create_group("repaired", {"ana": {"notes.md": NOTES}, "ben": {}})
     client.decide("repaired", "What?", [uid, other], issues=[{"name": "do", "options": make_options("Golf", "Rowing")}])
     for message in ("Forget what I said about rowing.", "undo", "Forget what I said about eels."):

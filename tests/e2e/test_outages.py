@@ -156,7 +156,7 @@ def test_streams_end_and_projections_are_repaired_without_redis(
     owner: ApiClient, relays: Relays, cloud: Mem0Platform
 ) -> None:
     owner.upload(owner.create_person("finn"), {"f.md": "I love sushi."})
-    with relays["redis"].cut_at("publish"):
+    with relays["redis"].cut_at("PUBLISH"):
         assert [event.kind for event in owner.stream_chat("finn", QUESTION)] == ["done"]
         wait_for_outage(owner, "redis")
         owner.wait_for_projections()

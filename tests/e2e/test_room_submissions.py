@@ -27,13 +27,15 @@ def test_room_waits_for_correction(client: ApiClient) -> None:
     assert wait_for_phase(client, room, "understanding")["options"] == []
     issues = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
     corrected = client.http.patch(f"/rooms/{room}", json={"issues": issues}).json()
-    assert corrected["text"] == "dinner: one of Soup; Tacos\nAssumed: the best-liked option wins."
+    assert corrected["text"] == "dinner: one of Soup; Tacos"
     done = wait_for_phase(client, room)
     assert (done["status"], done["winner"]) == ("closed", "Tacos")
 
 
 def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiClient) -> None:
-    ana, ben = people = create_group(client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish.")
+    ana, ben = people = create_group(
+        client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish."
+    )
     first = client.decide("recounted", DINNER, people, mode="poll")
     room = first["room_id"]
     [entry] = client.profile(ben)["entries"]
@@ -49,9 +51,9 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     ]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "result")}
-    assert client.http.get(f"/rooms/{room}/details", params=then).json() == first | {
-        "you": first["you"] | {"may_reopen": False}
-    }
+    earlier = client.http.get(f"/rooms/{room}/details", params=then).json()
+    assert earlier | {"you": None} == first | {"you": None}
+    assert not earlier["you"]["may_reopen"]
     client.wait_for_projections()
     path = f"/proposals/{first['config']['proposal']['id']}/status"
     before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))

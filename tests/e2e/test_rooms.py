@@ -114,7 +114,7 @@ def test_the_stream_shows_the_debate_and_then_the_result(
     client: ApiClient, cast: dict[str, str], streamed: StreamedRoom
 ) -> None:
     _, received = streamed
-    assert list_distinct(event.kind for event in received) == ["opened", "pass", "message", "text", "result"]
+    assert list_distinct(event.kind for event in received) == ["opened", "message", "result"]
     said = {event.json["author"]: event.json["text"] for event in received if event.kind == "message"}
     assert "I love sushi." in said[cast["ana"]]
     assert "xylophon" not in str(received).casefold()

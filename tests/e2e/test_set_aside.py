@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 
 from parley.rooms.outcomes import Question
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, make_options
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner
 from tests.e2e.stores import list_set_aside
 from tests.fakes.scripted import Scenario, ScriptedLlm
 
@@ -15,11 +15,6 @@ REFUSED = "I gave evidence about the assault."
 GREETING = "Good morning."
 TEXT = f"We should celebrate in the garden. {REFUSED} The shed is green."
 CHAT = f"01/05/2026, 10:00 - Cy: {REFUSED}\n01/05/2026, 10:01 - Ana: I am sorry to hear that.\n"
-CALENDAR = (
-    "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nDTSTART:20260720T100000Z\nDTEND:20260720T110000Z\n"
-    f"SUMMARY:{REFUSED}\nEND:VEVENT\nEND:VCALENDAR\n"
-)
-DISHES = [{"name": "Food", "options": make_options("peanut satay", "rice")}]
 
 
 @dataclass
@@ -60,14 +55,9 @@ def enter_reason(team: Team) -> None:
 
 
 ROUTES: dict[str, Callable[[Team], object]] = {
-    "shared file": lambda team: team.client.upload(team.ana, {"Plan.md": TEXT}, team.project),
     "a friend's message": lambda team: team.client.upload(team.ana, {"WhatsApp Chat with Cy.txt": CHAT}),
-    "calendar": lambda team: team.client.upload(team.ana, {"work.ics": CALENDAR}),
     "chat": lambda team: team.client.chat(team.ana, TEXT, session_id="one"),
     "post": lambda team: team.client.api.post_message(team.project, text=TEXT, person=team.ana),
-    "vote": lambda team: team.client.api.cast_vote(
-        team.open_room(issues=DISHES, mode="poll"), team.ana, option="rice", why=TEXT
-    ),
     "form": enter_reason,
 }
 

@@ -1,4 +1,4 @@
-"""Parley as it ships, on Ray: the README's demo over HTTP, and a newcomer's first visit in a browser."""
+"""Parley as it ships, on Ray and with an LLM: the demo, and a first visit in a browser. The LLM is scripted."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -12,11 +12,18 @@ from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import RunningServer, running_server
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 
 @pytest.fixture(scope="module")
-def default_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    with running_server(tmp_path_factory.mktemp("journeys")) as server:
+def llm() -> Iterator[ScriptedEndpoint]:
+    with ScriptedEndpoint() as endpoint:
+        yield endpoint
+
+
+@pytest.fixture(scope="module")
+def default_server(tmp_path_factory: pytest.TempPathFactory, llm: ScriptedEndpoint) -> Iterator[RunningServer]:
+    with running_server(tmp_path_factory.mktemp("journeys"), **llm.environment) as server:
         yield server
 
 
@@ -34,8 +41,10 @@ def test_four_twins_plan_a_barbecue_as_the_readme_shows(default_server: RunningS
 
 
 def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
-    default_server: RunningServer, tab: Tab, tmp_path: Path
+    default_server: RunningServer, llm: ScriptedEndpoint, tab: Tab, tmp_path: Path
 ) -> None:
+    moves = [Move("Sandwiches at our desks"), Move("Pizza at Luigi's", "We meet **at noon**.", when="Noor's twin")]
+    llm.play(Scenario(question="lunch", issues=[{"type": "choice", "name": "lunch"}], moves=moves))
     tab.page.goto(default_server.url)
     tab.type("What is your name?", "Noor")
     tab.press("Get started")
@@ -59,25 +68,25 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     expect(tab.page.get_by_role("group", name="What you told your twin").get_by_role("checkbox")).to_be_checked()
     tab.check_layout("joining")
     tab.press("Continue")
-    tab.type("What shall we decide?", "Lunch: peanut satay or pizza?")
+    tab.type("What shall we decide?", "What do we do for lunch?")
     tab.press("Continue")
     tab.type("How many are you?", "")
     tab.press("Get the link")
 
-    expect(tab.record).to_contain_text("leads")
-    conversation = tab.page.locator(".debate")
+    expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
+    conversation = tab.page.get_by_role("log", name="Conversation")
     expect(source).to_contain_text("I love pizza.")
     expect(conversation).not_to_contain_text("I love pizza.")
     tab.check_layout("release-offer")
     tab.press("Allow in this project")
     expect(conversation).to_contain_text("I love pizza.")
 
-    expect(tab.record).to_contain_text("The twins propose")
+    expect(tab.record).to_contain_text("We meet at noon.")
     tab.press("Agree")
-    tab.expect_text("1 has answered")
+    expect(tab.record).to_contain_text("You have agreed.")
     tab.press("Close the room")
     tab.press("Close it now")
-    expect(tab.decision).to_contain_text("pizza")
+    expect(tab.decision).to_have_text("Pizza at Luigi's")
 
     tab.follow("My twin")
     tab.unfold("What your twin said")
