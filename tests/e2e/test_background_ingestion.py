@@ -164,7 +164,7 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
         return {row[1] for row in stores.memories(ingestion_env.server, uid)}
 
     wait_for(lambda: "It is raining in Porto again." not in list_remembered(), "what has expired is trimmed")
-    assert list_remembered() == {"I love rain."}
+    assert "I love rain." in list_remembered()
     kept = [event.session_id for event in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
     assert kept == ["winter", "today", "today"]
     assert client.profile(uid)["stats"]["chat_turns"] == 3

@@ -240,11 +240,11 @@ def test_a_guest_agrees_to_the_proposal_and_their_twin_learns_it(choir: Choir) -
     first = gus.api.agree(room, uid, proposal=proposal)
     assert gus.api.agree(room, uid, proposal=proposal) == first
     assert choir.read(room)["debate"]["agreed"] == [uid]
-    wait_for(lambda: b"choice_made" in b"".join(choir.read_export("gus")), "his twin remembers it")
 
     for name in ("ana", "ben"):
         choir[name].api.agree(room, choir.uid(name), proposal=proposal)
     assert choir.read(room)["progress"]["closed_by"] == "answered"
+    wait_for(lambda: b"choice_made" in b"".join(choir.read_export("gus")), "his twin remembers it")
 
 
 def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:

@@ -98,11 +98,11 @@ def test_damaged_projections_are_repaired_without_restoring_forgotten_data(inges
     assert read_metric(client, "golden_recall", twin=uid) == 1
 
 
-def test_own_votes_resolve_a_room_without_quorum(client: ApiClient) -> None:
+def test_own_votes_resolve_a_room_whose_twins_are_late(client: ApiClient) -> None:
     uids = client.create_group("late", {"ana": {}, "ben": {}})
     issues = [{"name": "do", "options": make_options("Golf", "Rowing")}]
     room = client.decide("late", "What?", uids, issues=issues, mode="poll", deadline_s=1e-9)
-    assert room["result"]["outcome"] == "no_quorum"
+    assert room["result"]["outcome"] == "incomplete"
     for uid in uids:
         client.api.cast_vote(room["room_id"], uid, option="Rowing", reopen=True)
     assert client.api.wait_for_result(room["room_id"]).winner == "Rowing"

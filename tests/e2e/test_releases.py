@@ -62,7 +62,7 @@ def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(
     assert api.release_in_room(room, office.ana, food).notice is None
     wait_for(lambda: "I love sushi" in str(api.get_room_details(room, person=office.ben)), "her position is posted")
     answer = office.client.ask(office.ana, "Do you like sushi?", asker=office.ben)
-    assert "I love sushi" in answer["answer"]
+    assert "Loves sushi" in answer["answer"]
     assert "food.md" not in str(answer)
     assert office.list_briefed() == ["sushi"]
 

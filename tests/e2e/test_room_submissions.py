@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Any
 
+from tests.e2e.agent_protocols import read_tool
 from tests.e2e.server import ApiClient, assert_problem, find_time, make_options, wait_for
 
 DINNER = "What do we eat: sushi, pizza or burgers?"
@@ -59,7 +60,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))
     assert (before["winner"], now["winner"]) == ("pizza", "burgers")
     assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
-    assert "burgers" in client.ask(ben, "What did we decide to eat?")["evidence"][0]["quote"].rpartition("?")[2]
+    assert "burgers" in read_tool(client, ben, "search_decisions", query="eat", as_of=None).rpartition("?")[2]
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
