@@ -114,6 +114,11 @@ class Conversation:
         """Return the stream versions of the events that have hidden words."""
         return {contribution.version for contribution in self.contributions if contribution.hidden_at}
 
+    def list_hidden_texts(self) -> set[str]:
+        """Return the IDs of the hidden proposals and private questions, unless the mediator has written one again."""
+        standing = {_identify(text.content) for text in self.texts if text.hidden_at is None}
+        return {_identify(text.content) for text in self.texts} - standing
+
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
         versions = [written.content for written in self.messages if message in written.ids]
@@ -240,7 +245,7 @@ class Conversation:
             self._hide(version, cause)
 
     def _hide(self, version: int, cause: Withdrawal | GuestsAdmitted) -> None:
-        """Hide what the cause names, and all that an LLM derived afterwards."""
+        """Hide what the cause names, all that an LLM derived afterwards, and the answers to private questions there."""
         is_tainted = False
         for contribution in self.contributions:
             if contribution.hidden_at not in (None, version):
@@ -251,6 +256,12 @@ class Conversation:
             if is_named or (is_tainted and contribution.is_derived):
                 contribution.hidden_at = version
                 contribution.withdrawal = cause if is_named and isinstance(cause, Withdrawal) else None
+
+        answerable = {posted.content.id for posted in self.messages}
+        answerable.update(_identify(text.content) for text in self.texts if text.hidden_at is None)
+        for confidence in self.confidences:
+            if confidence.content.replies_to not in answerable:
+                confidence.hidden_at = confidence.hidden_at or version
 
     def _is_current(self, position: Message, latest: Message) -> bool:
         """Return whether a position is its person's latest, and has not lapsed.
@@ -282,6 +293,10 @@ def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitte
         return False
     is_listed = not {cause.message, *cause.sources}.isdisjoint(contribution.list_ids(is_erasure=cause.is_erasure))
     return is_listed or (cause.by_twin and contribution.is_generated)
+
+
+def _identify(text: Proposal | PrivateQuestion) -> str:
+    return text.resolution.id if isinstance(text, Proposal) else text.id
 
 
 def _find_latest[Content](contributions: list[Contribution[Content]], person: str) -> Contribution[Content] | None:

@@ -364,7 +364,7 @@ class RoomHistory:
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
-        answered = self.get_submissions().answered_questions
+        over = {*self.get_submissions().answered_questions, *self.list_hidden_questions()}
         seated = set(self.get_config().proposal.participants)
         lost = self.find_lost_candidates(self.last_count)
 
@@ -372,7 +372,17 @@ class RoomHistory:
         if self.last_count.closed_by:  # Up to 0.3, a closing kept other questions too.
             asked = [question for question in asked if question.is_about_limit]
         standing = (question for question in asked if question.person in seated and not _names_any(question, lost))
-        return [question for question in standing if person in (None, question.person) and question.id not in answered]
+        return [question for question in standing if person in (None, question.person) and question.id not in over]
+
+    def list_hidden_questions(self) -> set[str]:
+        """Return the IDs of the questions that are hidden, or that quote a hidden proposal which was not adopted."""
+        hidden = self.conversation.list_hidden_texts()
+        if not hidden:
+            return set()
+
+        hidden -= {closing.result.winner.id for closing in self.closings if closing.result and closing.result.winner}
+        asked = [question for record in self.rounds for question in record.questions.values()]
+        return {question.id for question in asked if hidden & {question.id, *(part.candidate for part in question.parts)}}
 
     def find_accepted(self, record: CountState) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.

@@ -183,6 +183,11 @@ SELECT id FROM event WHERE stream = %(stream)s;
 -- name: twin_events_of_room
 SELECT id FROM referring_to(%(stream)s) WHERE stream IN (SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s);
 
+-- name: confidences_of_room
+SELECT id FROM referring_to(VARIADIC ARRAY(
+    SELECT payload #>> '{submission,id}' FROM event WHERE stream = %(stream)s AND payload #>> '{submission,kind}' = 'confidence'))
+WHERE kind = 'words_posted';
+
 -- A file restores only what a file has replaced, so each kind of removal has its own last word.
 -- name: unretracted_events
 SELECT id::text FROM (SELECT id, stream FROM event WHERE id = ANY(%(ids)s::uuid[]) OFFSET 0) AS e WHERE stream = %(stream)s
@@ -415,13 +420,15 @@ ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
 
--- Only events with a single author. A counted ballot is left out, because its options follow from the others' votes.
+-- Only events with a single author, and the person's private questions. A counted ballot is left out, because its options follow from the others' votes.
 -- name: room_contributions
 SELECT id FROM event
 WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
-    WHEN kind IN ('ballot', 'absence', 'submission') THEN payload -> kind ->> 'person'
+    WHEN kind IN ('ballot', 'verdict', 'absence', 'submission') THEN payload -> kind ->> 'person'
     WHEN kind = 'position' THEN payload #>> '{opening,person}'
-    WHEN kind IN ('reply', 'days', 'action') THEN payload ->> 'person'
+    WHEN kind = 'reply' THEN payload #>> '{message,person}'
+    WHEN kind = 'person_asked' THEN payload #>> '{question,person}'
+    WHEN kind IN ('note_extended', 'days', 'action') THEN payload ->> 'person'
 END;
 
 -- The withdrawals that a person's export must respect: in these rooms, of what their twin's answers or these others cite,

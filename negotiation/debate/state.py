@@ -18,7 +18,7 @@ from parley.events.room import (
 )
 from parley.journal import StoredEvent
 from parley.rooms.context_checks import find_broken_budget
-from parley.rooms.debate import Message, Source
+from parley.rooms.debate import Message, Source, Withdrawal
 from parley.rooms.proposals import Check, PrivateQuestion, Proposal, Verdict
 from parley.rooms.submissions import (
     Agreed,
@@ -242,7 +242,7 @@ class Debate:
                 self._limit_answers[submission.question] = submission
             case PlanSubmitted():
                 self.plan = submission
-            case ProfileChanged(person=person) | Joined(person=person):
+            case ProfileChanged(person=person) | Joined(person=person) | Withdrawal(person=str(person), sources=[_, *_]):
                 self._changed[person] = version
             case Reopened():  # A closed room is not told of changed profiles.
                 self._changed[None] = version

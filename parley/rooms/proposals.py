@@ -139,6 +139,11 @@ class Verdict(Value):
     llm_failure: LlmFailure | None = None
 
     @property
+    def cited(self) -> set[str]:
+        """The journal IDs of all that speaks against the proposal, or may."""
+        return {*self.against, *(breach.evidence_id for breach in (*self.vetoes, *self.doubts))}
+
+    @property
     def is_for(self) -> bool:
         """Whether the twin rates the proposal 3 or more."""
         return self.rating is not None and self.rating >= FOR_FROM

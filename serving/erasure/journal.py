@@ -23,6 +23,7 @@ from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFo
 from parley.events.project import MessagePosted, NoteAdded, PassageShared
 from parley.events.room import ResultReached
 from parley.events.twin import (
+    ChoiceMade,
     Corrected,
     Forgotten,
     PreferenceStated,
@@ -46,15 +47,17 @@ from serving.erasure.dependents import (
     remove_erased_keys,
 )
 from serving.erasure.receipts import ErasureTarget, PendingErasure
-from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
+from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_quoted_questions, erase_sources
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = (
     ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
 )
-_WRITTEN_BY_ROOMS = ResultRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), MessagePosted.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
-_ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
+_ADOPTED = (
+    "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
+    "what was erased. DELETE /rooms/{id} erases a room."
+)
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "
     "they repeat what was erased."
@@ -63,7 +66,7 @@ _KEPT_OF_PERSON = (
     "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; and what others "
     "wrote about them. In a small room, others can tell whose that was."
 )
-_KEPT_BY_TWINS = "Each participant's own votes, comments and disclosure log, in their own twin."
+_KEPT_BY_TWINS = "Each participant's own votes, comments, confidences and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _KEPT_AS_HASH = (
     "A hash of each sentence and entry, so that it is left out if you import its file again, "
@@ -248,8 +251,9 @@ class JournalErasure:
         await rewrite.run("add_tombstones", names=[stream])
 
         twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream)
-        written = [stored for stored in twin_events if isinstance(stored.event, _WRITTEN_BY_ROOMS)]
+        written = [stored for stored in twin_events if _repeats_result(stored.event)]
         await rewrite.blank([str(stored.id) for stored in written])
+        await erase_quoted_questions(rewrite, stream)
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
 
@@ -534,6 +538,13 @@ def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent])
     statements = [stated.statement for stated in select_events(events, PreferenceStated)]
     vital = [statement for statement in statements if statement.is_vital or statement.is_unread]
     return not sentences.isdisjoint(fingerprint_statements(vital))
+
+
+def _repeats_result(event: Event) -> bool:
+    """Return whether a twin's event holds what a room has decided: a memory, a booking or an agreement."""
+    if isinstance(event, ChoiceMade):
+        return event.decision.is_agreement
+    return isinstance(event, ResultRemembered | TimeBooked)
 
 
 def _get_title(event: Event) -> str:

@@ -15,14 +15,20 @@ from parley.events.room import (
     ActionRecorded,
     BallotCast,
     MessageWritten,
+    NoteExtended,
+    PersonAsked,
     PositionWritten,
+    ProposalMade,
+    ResultReached,
     Submitted,
+    VerdictGiven,
 )
 from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.debate import Message, Source
-from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
+from parley.rooms.proposals import Breach
+from parley.rooms.submissions import CandidateAnswer, Confided, LimitAnswered, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
 
 _FORMER_MEMBER = "A former member"
@@ -49,6 +55,7 @@ class HiddenWords:
         self._hidden = {contribution.version for contribution in said.contributions if contribution.hidden_at}
         self._hidden_notes = {note.version for note in said.notes if note.hidden_at}
         self._standing = {posted.version: posted.content.id for posted in said.messages if not posted.hidden_at}
+        self._hidden_questions = history.list_hidden_questions()
 
         kept, lost = _partition_proposals(history, erased)
         self._placeholders: dict[str, Candidate] = {}
@@ -90,6 +97,9 @@ class HiddenWords:
 
     def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
         """Return the event at this stream version with its hidden words erased, or unchanged if it has none."""
+        if isinstance(event, ResultReached):
+            kept = [question for question in event.result.questions if question.id not in self._hidden_questions]
+            return event.replace(result=event.result.replace(questions=kept))
         if version not in self._hidden:
             return event
 
@@ -104,8 +114,14 @@ class HiddenWords:
                 return event.replace(message=_erase_message(message))
             case Submitted(submission=Message() as message):
                 return event.replace(submission=_erase_message(message))
-            case Submitted(submission=NoteCorrected() as note):
-                return event.replace(submission=note.replace(text=ERASED))
+            case Submitted(submission=NoteCorrected() | Confided() as words):
+                return event.replace(submission=words.replace(text=ERASED))
+            case NoteExtended(entries=entries):
+                return event.replace(entries=_blank(entries))
+            case ProposalMade():
+                return event.replace(proposal=None)
+            case PersonAsked():
+                return PersonAsked(question=None)
             case _:
                 return event
 
@@ -115,12 +131,34 @@ def _erase_message(message: Message) -> Message:
     return message.replace(text=ERASED, stances=())
 
 
-def remove_limits(event: JournalEvent, person: str, erased: Collection[str]) -> JournalEvent:
-    """Drop the limits with these evidence IDs from a person's ballot. The room's next count asks their twin again."""
-    if not (isinstance(event, BallotCast) and event.ballot.person == person):
-        return event
-    limits = {id: limit for id, limit in event.ballot.sum_limits.items() if id not in erased}
-    return event.replace(ballot=event.ballot.replace(sum_limits=limits), basis="")
+def remove_evidence(event: JournalEvent, person: str, erased: Collection[str]) -> JournalEvent:
+    """Drop these evidence IDs from a person's ballots and verdicts, and from questions and answers about limits.
+
+    Ratings and vetoes stay. An open room asks their twin again.
+    """
+
+    def blank(breach: Breach) -> Breach:
+        return Breach(evidence_id=ERASED, lines=breach.lines) if breach.evidence_id in erased else breach
+
+    def blank_id(_field: str, text: str) -> str:
+        return ERASED if text in erased else text
+
+    match event:
+        case BallotCast(ballot=ballot) if ballot.person == person:
+            limits = {id: limit for id, limit in ballot.sum_limits.items() if id not in erased}
+            return event.replace(ballot=ballot.replace(sum_limits=limits), basis="")
+        case VerdictGiven(verdict=verdict) if verdict.person == person:
+            vetoes = list(map(blank, verdict.vetoes))
+            doubts = list(map(blank, verdict.doubts))
+            against = [id for id in verdict.against if id not in erased]
+            return event.replace(verdict=verdict.replace(vetoes=vetoes, doubts=doubts, against=against))
+        case Submitted(submission=LimitAnswered() as answer) if answer.person == person:
+            return event.replace(submission=map_texts(answer, blank_id))
+        case ResultReached(result=result):
+            questions = [map_texts(question, blank_id) for question in result.questions]
+            return event.replace(result=result.replace(questions=questions))
+        case _:
+            return event
 
 
 class Pseudonym:
@@ -142,7 +180,13 @@ class Pseudonym:
         self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
     def apply(self, event: JournalEvent) -> JournalEvent:
-        """Return an event of the room, or a twin's event about it, without the person's identity and limits."""
+        """Return an event of the room, or a twin's event about it, without the person's identity, limits and questions."""
+        if isinstance(event, PersonAsked) and event.question and event.question.person == self._person:
+            event = PersonAsked(question=None)
+        if isinstance(event, ResultReached):
+            asked = event.result.questions
+            kept = [question for question in asked if (question.person, question.kind) != (self._person, "private")]
+            event = event.replace(result=event.result.replace(questions=kept))
         if isinstance(event, BallotCast) and event.ballot.person == self._person:
             event = event.replace(ballot=event.ballot.replace(sum_limits={}, working_hours=None, coarse_hours=None))
         if isinstance(event, ActionRecorded) and event.person == self._person and event.note:
@@ -159,7 +203,11 @@ class Pseudonym:
             return text
         if text == self._person:
             return self._pseudonym
-        return text if field in _ID_FIELDS else self._rename(text)[: _MAX_LENGTHS.get(field)]
+        if field in _ID_FIELDS:
+            return text
+        limit = _MAX_LENGTHS.get(field)
+        has_limit = limit is not None and len(text) <= limit  # The label of an agreement is the whole wording.
+        return self._rename(text)[: limit if has_limit else None]
 
 
 def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:

@@ -7,12 +7,13 @@ from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, RoomOpened
+from parley.events.room import BallotCast, RoomOpened, VerdictGiven
+from parley.events.twin import WordsPosted
 from parley.identity import new_pseudonym, parse_owner
 from parley.journal import StoredEvent, select, select_events
 from parley.rooms.debate import Withdrawal
 from serving.erasure.dependents import erase_answers
-from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
+from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_evidence
 
 
 async def erase_sources(
@@ -35,7 +36,7 @@ async def erase_sources(
     sources = sorted(id for id in used if get_event_id(id) in erased)
     if sources:
         for stored in room:
-            await rewrite.replace(stored, remove_limits(stored.event, person, sources))
+            await rewrite.replace(stored, remove_evidence(stored.event, person, sources))
         await _withdraw(rewrite, stream, Withdrawal(person=person, sources=tuple(sources), is_erasure=is_erasure))
 
 
@@ -43,12 +44,12 @@ async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -
     """Erase all words of a person and their twin in the room `stream`, and replace their identity."""
     history = RoomHistory(await _load_room(rewrite, stream))
     pseudonym = Pseudonym(history, person, new_pseudonym())
-    withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
-    await _withdraw(rewrite, stream, withdrawal, erased=person)
+    sources = tuple(sorted(_collect_ids(history, person)))
+    await _withdraw(rewrite, stream, Withdrawal(person=person, sources=sources), erased=person)
 
     copies = await rewrite.fetch_events("twin_events_of_room", stream=stream)
     for stored in (*await _load_room(rewrite, stream), *copies):
-        await _replace(rewrite, stored, pseudonym.apply(stored.event))
+        await _replace(rewrite, stored, pseudonym.apply(remove_evidence(stored.event, person, sources)))
 
 
 async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Collection[str]) -> None:
@@ -73,6 +74,12 @@ async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> 
         # A twin's report on a room has its quotes.
         await erase_answers(rewrite, [str(stored.id) for stored in events])
         await _erase_prose(rewrite, room)
+
+
+async def erase_quoted_questions(rewrite: JournalRewrite, stream: str) -> None:
+    """Erase the mediator's words from twins' copies of what their people confided in the room `stream`."""
+    for stored in select(await rewrite.fetch_events("confidences_of_room", stream=stream), WordsPosted):
+        await rewrite.replace(stored, stored.event.replace(about=""))
 
 
 async def _erase_prose(rewrite: JournalRewrite, stream: str) -> None:
@@ -100,13 +107,18 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
         await rewrite.replace(stored, hidden.redact(stored))
     for stored in await rewrite.fetch_events("twin_events_of_room", stream=stream):
         await rewrite.replace(stored, hidden.remove_options(stored.event))
+    await erase_quoted_questions(rewrite, stream)
     await erase_answers(rewrite, [str(stored.id) for stored in room])
 
 
 def _collect_ids(history: RoomHistory, person: str, *, is_erasure: bool = False) -> set[str]:
     """Return the IDs of a person's messages and notes, and of all that their twin cited or, if `is_erasure`, read."""
     own = [contribution for contribution in history.conversation.contributions if contribution.person == person]
-    return {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
+    ids = {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
+    for given in select_events(history.events, VerdictGiven):
+        if given.verdict.person == person:
+            ids |= given.verdict.cited
+    return ids
 
 
 async def _load_room(rewrite: JournalRewrite, stream: str) -> list[StoredEvent]:

@@ -23,9 +23,9 @@ from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn
-from parley.events.room import MessageWritten, Submitted
-from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered
-from parley.identity import parse_owner, twin_address
+from parley.events.room import MessageWritten, PersonAsked, Submitted
+from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered, WordsPosted
+from parley.identity import parse_owner, room_address, twin_address
 from parley.journal import StoredEvent, select
 from parley.people import Person
 from parley.profile.categories import CATEGORY_TITLES
@@ -189,7 +189,9 @@ class _Withdrawn:
                 return None
             case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(cited.id for cited in answer.evidence)}:
                 return blank_answer(event)
-            case MessageWritten() if room in self.rooms:
+            case WordsPosted(about=str(), room=str(id)) if room_address(id) in self.rooms:
+                return event.replace(about="")
+            case MessageWritten() | PersonAsked() if room in self.rooms:
                 return self.rooms[room].redact(stored)
             case _:
                 return self.rooms[room].remove_options(event) if room in self.rooms else event
@@ -254,7 +256,7 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 - `files/`: your uploads and the files from connected sources ({sum(len(upload.files) for upload in manifest.uploads)})
 - `records/`: your projects, sources, uploads and receipts. Credentials are omitted
 - `{JOURNAL}`: all that your twin has learned, one event per line. Its memories and graph are built from these
-- `elsewhere.jsonl`: your ballots and words in rooms, your notes and messages to projects
+- `elsewhere.jsonl`: your ballots, verdicts, words and private questions in rooms, and your notes and messages to projects
 - `{MANIFEST}`, `texts/`: for another Parley, which can import this zip:
 
       curl -F file=@parley-{manifest.person.uid}.zip $URL/people/{manifest.person.uid}/import"""
