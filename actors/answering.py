@@ -15,6 +15,7 @@ from actors.speaking import MAX_NOTE_ENTRIES, WRITE_POSITION, Speaker, word_for_
 from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.set_aside import never_store
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date
@@ -117,7 +118,8 @@ class Answerer(Speaker):
 
         choose = partial(ANSWER_PRIVATELY.run, self.model, self._build_prompt_data(asked=asked))
         try:
-            chosen = await ask_with_fitting(choose, await self.selector.select(entries, asked))
+            with never_store(asked):
+                chosen = await ask_with_fitting(choose, await self.selector.select(entries, asked))
         except LlmError as error:
             log.warning("a twin does not answer", extra={"code": error.code})
             return []

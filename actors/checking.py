@@ -11,6 +11,7 @@ from typing import NamedTuple
 from actors.matching.context import PromptEvidence, build_messages, number_items, present_evidence, present_request
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import PROPOSAL_CHECK_PROMPT
+from actors.rating.conflicts import fingerprint_limits
 from actors.rating.evaluation import Evaluator
 from actors.rating.facts import FactChecker, LimitFinding, cite_limit
 from actors.speaking import word_for_mediator
@@ -231,6 +232,7 @@ class Checker:
             doubts=list(doubts.values()),
             against=reading.against,
             misses=sorted(misses),
+            known_limits=() if verdict.llm_failure else fingerprint_limits(policy.profile),
             has_unread=policy.whole.has_unread and may_need_unread(self.question, draft),
         )
         return Check(verdict=verdict, struck=tuple(reading.struck), entries=await self._tell_mediator(verdict))

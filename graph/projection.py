@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 
 from graph.ontology import Label, Relation, document, named_entity, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
+from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.imports import (
     AppointmentImported,
@@ -19,7 +20,15 @@ from parley.events.imports import (
     LocatedEntity,
 )
 from parley.events.project import DocumentShared, MessagePosted
-from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
+from parley.events.room import (
+    BallotCounted,
+    PoolBuilt,
+    ProposalMade,
+    ResultReached,
+    RoomOpened,
+    Submitted,
+    VerdictGiven,
+)
 from parley.events.twin import ChoiceMade, Corrected, PreferenceStated
 from parley.identity import person_group, project_group, twin_address
 from parley.journal import StoredEvent, select
@@ -31,7 +40,9 @@ from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.records import Attribute, Entity, Fact
 from parley.rooms.ballots import CastBy, CountedBallot
+from parley.rooms.proposals import Verdict
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import Agreed, Objected
 from parley.text.quotation import escape_label
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -70,6 +81,9 @@ _BALLOT_TEXTS: dict[CastBy, str] = {
     "person": "{name} voted for {options}",
     "both": "{name} answered in part, and with their twin's ratings that favoured {options}",
 }
+
+_VERDICT_TEXTS = {"for": "was for", "against": "was against", "neutral": "did not mind", "": "could not judge"}
+_ANSWER_TEXTS = {"for": "agreed in person to", "against": "objected in person to"}
 
 _MAX_TIED_LABELS = 3
 _MAX_QUESTION_CHARS = 200
@@ -298,13 +312,13 @@ def _build_chat_fact(owner: Entity, stored: StoredEvent, message: MessageSent) -
 def build_project_facts(
     project: str, events: Iterable[StoredEvent], names: Mapping[str, str] | None = None
 ) -> list[Fact]:
-    """Convert messages, shared documents and counted ballots to facts of the group `project-<project>`.
+    """Convert messages, shared documents and votes to facts of the group `project-<project>`.
 
     A secret poll gives no votes.
 
     Args:
         project: The project's ID.
-        events: Events of the project, or of one room together with its opening and its `pool` events.
+        events: Events of the project, or of one room together with its opening, its pools and its proposals.
         names: Display names by person ID.
     """
     events = list(events)
@@ -323,7 +337,67 @@ def build_project_facts(
         labels = _label_options(asked, select(events, PoolBuilt))
         for ballot in () if asked.is_secret else select(events, BallotCounted):
             facts += _build_vote_facts(asked, ballot, labels, names)
+        for stored in _list_debate_votes(events):
+            facts += _build_debate_vote_facts(asked, stored, names)
     return facts
+
+
+def find_voter(event: Event) -> str | None:
+    """Return whose vote an event is: a poll's counted ballot, a twin's verdict, or a person's answer to a proposal."""
+    match event:
+        case BallotCounted(ballot=cast) | VerdictGiven(verdict=cast):
+            return cast.person
+        case Submitted(submission=Agreed(person=person) | Objected(person=person)):
+            return person
+        case _:
+            return None
+
+
+def name_answer_slot(proposal_id: str) -> str:
+    """Return the slot of a person's own answers in a debate. Their twin's verdicts do not end them."""
+    return f"{proposal_id}:person"
+
+
+def _list_debate_votes(events: Sequence[StoredEvent]) -> list[StoredEvent]:
+    """Return one room's answers and verdicts, without those on a proposal that was never posted."""
+    votes = []
+    is_posted = False
+    for stored in sorted(events, key=lambda stored: stored.version):
+        match stored.event:
+            case ProposalMade(is_blocked=is_blocked):
+                is_posted = not is_blocked
+            case VerdictGiven() | Submitted(submission=Agreed() | Objected()) if is_posted:
+                votes.append(stored)
+    return votes
+
+
+def _build_debate_vote_facts(asked: RoomQuestion, stored: StoredEvent, names: Mapping[str, str] | None) -> list[Fact]:
+    """Build the facts of a verdict or an answer. A proposal can be withdrawn, so they hold none of its words."""
+    event = stored.event
+    voter = _build_twin_node(find_voter(event) or "", names)
+    if isinstance(event, VerdictGiven):
+        choice = _name_side(event.verdict)
+        rating = event.verdict.rating
+        scores = [] if rating is None else [("proposal", rating)]
+        node = vote(voter.key, asked.id, stored.version, choice=choice, scores=scores)
+        text = f"{voter.name}'s twin, not {voter.name} in person, {_VERDICT_TEXTS[choice]} a proposal"
+        return _link_vote(asked, stored, voter, node, text, {"choice": choice, "predicted": True, "cast_by": "twin"})
+
+    choice = "for" if isinstance(stored.narrow(Submitted).event.submission, Agreed) else "against"
+    node = vote(voter.key, asked.id, stored.version, choice=choice, confidence=1)
+    text = f"{voter.name} {_ANSWER_TEXTS[choice]} a proposal"
+    attributes = {"choice": choice, "predicted": False, "cast_by": "person"}
+    voted, on = _link_vote(asked, stored, voter, node, text, attributes)
+    return [voted.replace(slot=name_answer_slot(asked.id)), on]
+
+
+def _name_side(verdict: Verdict) -> str:
+    """Return "for", "against" or "neutral", or "" if the twin does not know."""
+    if verdict.vetoes or verdict.is_against:
+        return "against"
+    if verdict.rating is None:
+        return ""
+    return "for" if verdict.is_for else "neutral"
 
 
 def _build_said_fact(project: str, author: Entity, post: StoredEvent[MessagePosted]) -> Fact:
@@ -380,11 +454,24 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
 def _build_vote_facts(
     asked: RoomQuestion, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    """Build a counted ballot's two facts: from the twin to its vote, and from that vote to the question."""
+    """Build a counted ballot's facts. One without ratings only ends the person's last vote."""
     ballot = stored.event.ballot
-    proposal_id = asked.id
-    node = _build_vote_node(ballot, proposal_id, stored.version)
+    node = _build_vote_node(ballot, asked.id, stored.version)
     voter = _build_twin_node(ballot.person, names)
+    attributes = {"choice": ballot.choice, "predicted": ballot.predicted, "cast_by": ballot.cast_by}
+    voted, on = _link_vote(asked, stored, voter, node, _describe_ballot(voter.name, ballot, labels), attributes)
+    return [voted if ballot.ratings else voted.replace(invalid_at=stored.occurred_at), on]
+
+
+def _link_vote(
+    asked: RoomQuestion,
+    stored: StoredEvent,
+    voter: Entity,
+    node: Entity,
+    text: str,
+    attributes: Mapping[str, Attribute],
+) -> list[Fact]:
+    """Build a vote's two facts: from the twin to the vote's `node`, and from that to the question."""
     group = project_group(asked.project)
     question = escape_label(asked.question[:_MAX_QUESTION_CHARS])
     evidence = str(stored.id)
@@ -394,19 +481,18 @@ def _build_vote_facts(
         source=voter,
         relation=Relation.VOTED,
         target=node,
-        text=f"{_describe_ballot(voter.name, ballot, labels)} on: {question}",
-        slot=proposal_id,
+        text=f"{text} on: {question}",
+        slot=asked.id,
         valid_at=stored.occurred_at,
-        invalid_at=None if ballot.ratings else stored.occurred_at,  # it then only ends their last vote
         evidence_id=evidence,
-        attributes={"choice": ballot.choice, "predicted": ballot.predicted, "cast_by": ballot.cast_by},
+        attributes=dict(attributes),
     )
 
     on = Fact(
         group=group,
         source=node,
         relation=Relation.ON,
-        target=proposal(proposal_id),
+        target=proposal(asked.id),
         text=f"a vote of {voter.name}",
         valid_at=stored.occurred_at,
         evidence_id=evidence,

@@ -284,16 +284,17 @@ WHERE stream || ' ' || (payload #>> '{decision,answer,room}') = %(stream)s || ' 
 SELECT greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
                 (SELECT max(occurred_at) FROM event WHERE stream = 'twin/' || %(person)s AND kind IN ('choice_made', 'words_posted')));
 
--- A round takes over the ballots of the one before, so only a new ballot, a request for one or a closing ends the wait.
--- name: ballots_awaiting_import
+-- A round takes over the ballots and positions of the one before, so only a new one, a request for one or a closing ends
+-- the wait.
+-- name: awaiting_import
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e JOIN person p ON p.uid = e.payload #>> '{ballot,person}'
+FROM event e JOIN person p ON p.uid = coalesce(e.payload #>> '{ballot,person}', e.payload #>> '{opening,person}')
 WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status = 'open'))
-  AND e.kind = 'ballot' AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
+  AND e.kind IN ('ballot', 'position') AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('ballot', 'submission')
-      AND later.payload -> later.kind ->> 'person' = p.uid
-      AND (later.kind = 'ballot' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('ballot', e.kind, 'submission')
+      AND later.payload -> replace(later.kind, 'position', 'opening') ->> 'person' = p.uid
+      AND (later.kind <> 'submission' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
 
 -- The sum keeps the planner from walking the whole stream in order.
 -- name: feedback_events

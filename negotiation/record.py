@@ -116,7 +116,7 @@ def state_poll_result(history: RoomHistory, result: Result) -> str:
 def label_winner(winner: Option, asked: RoomQuestion) -> str:
     """Return the winner's label. Two or more tasks are summed up, as in "a split of 3 tasks"."""
     tasks = {task.name for task in asked.tasks}
-    if len(tasks) < 2:
+    if len(tasks) < 2 or winner.wording:
         return format_option(winner, asked.issues)
     others = (choice.label for choice in winner.choices if choice.issue not in tasks)
     return " · ".join([*others, f"a split of {len(tasks)} tasks"])

@@ -193,6 +193,12 @@ class RoomHistory:
         return decision is not None and decision.result is not None and decision.result.winner is not None
 
     @property
+    def is_under_review(self) -> bool:
+        """Whether it is a plan that was neither put to the people nor ever adopted, and so notifies nobody."""
+        is_adopted = any(closing.result and closing.result.winner for closing in self.closings)
+        return self.get_config().is_under_review and not is_adopted
+
+    @property
     def closed_by(self) -> CloseReason | None:
         """Why the room is closed, or None if it is not."""
         return self.current.closed_by if self.status == "closed" else None
@@ -381,8 +387,12 @@ class RoomHistory:
             return set()
 
         hidden -= {closing.result.winner.id for closing in self.closings if closing.result and closing.result.winner}
-        asked = [question for record in self.rounds for question in record.questions.values()]
-        return {question.id for question in asked if hidden & {question.id, *(part.candidate for part in question.parts)}}
+        found = set()
+        for record in self.rounds:
+            for id, question in record.questions.items():
+                if id in hidden or any(part.candidate in hidden for part in question.parts):
+                    found.add(id)
+        return found
 
     def find_accepted(self, record: CountState) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.

@@ -46,6 +46,8 @@ def summarise_room(history: RoomHistory) -> Summary:
         waiting_for=history.waiting_for,
         participants=config.proposal.participants,
         removed=config.removed,
+        is_under_review=history.is_under_review,
+        lacks_proposal=config.has_debate and Debate(history).proposal is None,
         options=tuple(config.proposal.list_labels()[:_MAX_OPTIONS]),
         outcome=shown.outcome if shown else None,
         provisional=bool(shown and shown.provisional),

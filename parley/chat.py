@@ -18,9 +18,13 @@ class PageLink(Value):
 
 
 class GroupQuestion(Value):
-    """A question that the person may put to their group, with POST /rooms. Nobody else sees it until they do."""
+    """A question that the person may put to their group with POST /rooms, or a comment that they may post in a room.
+
+    Nobody else sees it until they do.
+    """
 
     project: str | None = Field(default=None, description="Null if the person has yet to choose the group.")
+    room: str | None = Field(default=None, description="If set, `question` is a comment for POST /rooms/{id}/messages.")
     question: str
     options: tuple[str, ...] = Field(default=(), description="The labels of its one issue, the recommended first.")
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from textwrap import shorten
 
-from actors.chat.workspace import OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
+from actors.chat.workspace import OfferComment, OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.errors import RequestError
@@ -30,10 +30,18 @@ _MAX_REASONS = 24
 _MAX_NOTIFICATIONS = 50
 _RESPONSES = {
     "none": "You have given no answer yourself that holds now.",
-    "agreed": "You have agreed to this result yourself.",
+    "agreed": "You have agreed to this proposal yourself.",
+    "objected": "You have objected to this proposal yourself.",
     "voted": "You have voted yourself.",
     "accepted": "You have accepted your twin's ballot.",
     "delegated": "You have left it to your twin.",
+}
+_VERDICTS = {
+    "for": "As your twin, I am for the proposal.",
+    "neutral": "As your twin, I am neither for the proposal nor against it.",
+    "against": "As your twin, I would object to the proposal.",
+    "impossible": "As your twin, I find that it breaks a limit of yours.",
+    "unknown": "As your twin, I have no verdict on a proposal.",
 }
 
 
@@ -74,11 +82,14 @@ class ChatWorkspace:
         record = _cite_room(_write_record(state, warning), listed)
         twins_ratings = await list_own_ratings(self._services, self._act_as(person), person, view)
         reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
+        own = state.debate.you if state.debate else None
         return ParticipantReport(
             replace(record, quoted_rooms={state.room_id: view.version}),
             view.own.split_by_issue(options),
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
+            verdict=f"{_RESPONSES[own.response]} {_VERDICTS[own.twin]}" if own else "",
+            against=own.evidence if own else (),
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
@@ -148,6 +159,16 @@ class ChatWorkspace:
         offered = GroupQuestion(project=project, question=tool.question, options=tool.options)
         text = f"Nothing is sent yet. One tap on the card below puts this to the group: “{tool.question}”"
         return ToolResult(text, group_question=offered)
+
+    async def offer_comment(self, person: str, tool: OfferComment) -> ToolResult:
+        """Prepare the person's comment for an open room. Only they can send it. Raises RequestError (404, 409)."""
+        view = await self._load_room(person, tool.room)
+        if view.status != "open":
+            raise RequestError("That room is not open, so a comment would change nothing.", 409, "Reopen it first.")
+
+        offered = GroupQuestion(project=view.config.proposal.project, room=view.id, question=tool.text)
+        text = f"Nothing is sent yet. One tap on the card below posts this in the room: “{tool.text}”"
+        return replace(_quote_room(text, await load_listed_room(self._journal, view.id)), group_question=offered)
 
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
@@ -257,6 +278,10 @@ def _write_record(state: RoomState, warning: str) -> str:
         f"The record of “{state.question}” ({state.status}):",
         f"{warning}{record.headline} {record.count}".strip(),
     ]
+    if record.text:
+        lines.append(record.text)
+    if state.debate and state.debate.proposal:
+        lines += state.debate.proposal.fact_lines
     lines += [f"{section.title}: {' '.join(section.lines)}" for section in record.sections]
     if state.phase == "recount":
         lines.append("It is being counted again.")
@@ -270,11 +295,14 @@ def _cite_reason(rating: OwnRating, room: ListedRoom) -> ToolResult:
 
 
 def _list_words(state: RoomState) -> Iterator[str]:
-    """Yield the person's response and note, and then the room's messages, newest first.
+    """Yield the person's response, private questions and note, and then the room's messages, newest first.
 
     The most important come first, because what does not fit into a prompt is cut from the end.
     """
-    if state.you.ballot:
+    if state.debate and state.debate.you:
+        for question in state.debate.you.questions:
+            yield f"You are asked in private, and can answer in the room: {question.text} {question.sentence}".strip()
+    elif state.you.ballot:
         yield _RESPONSES[state.you.response]
     if state.you.debate and state.you.debate.note:
         yield f"Your confidential note to the mediator: {state.you.debate.note}"

@@ -203,10 +203,11 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     from actors.checking import CHECK_PROPOSAL
     from actors.matching.job import MATCH
     from ingestion.extraction.job import EXTRACT
+    from negotiation.debate.mediator_llm import PROPOSE
     from negotiation.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER)
+    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, PROPOSE, ANSWER)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

@@ -79,14 +79,15 @@ need. Resolve "it", "her" or "and Sunday?" from the conversation. Use them for w
 - decisions or items of a plan that are not listed, or what held on an earlier day"""
 
 _OWNER_TOOL_USES = """\
-- where a room stands, why something won or lost, or how and why you voted (earlier answers may be out of date)
+- where a room stands, why something won or lost, or why you voted so or would object (earlier answers may be stale)
 - what is waiting for them
 - all of one kind, such as what they are good at: a large profile is shown only in part
 - how their tastes, views or life have changed: what has ended is mostly not shown
 - who somebody is to them, or their history with a person or thing, even if the evidence lacks that name
 - a recommendation, whenever they ask what to choose, plan or do. Call it alone, and last: they get its checked \
 options directly. Only for this tool, write one short sentence before the tag, which introduces them but names none
-- a question for a group, when they want to propose something to others or ask them"""
+- a question for a group, when they want to propose something to others or ask them
+- a comment for an open room, when they want the others there to know something, such as a changed view"""
 
 _OWNER_TYPES = declare_types(build_reply_schema(OWNER_TOOLS))
 _GUEST_TYPES = declare_types(build_reply_schema(GUEST_TOOLS))

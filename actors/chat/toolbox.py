@@ -1,6 +1,6 @@
 """Run the tools of one chat message."""
 
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
@@ -18,6 +18,7 @@ from actors.chat.workspace import (
     ListEntries,
     ListWaiting,
     LookUpName,
+    OfferComment,
     OfferGroupQuestion,
     ParticipantReport,
     Recommend,
@@ -39,7 +40,6 @@ from parley.ports import Tool
 from parley.profile.description import format_day
 from parley.profile.lines import describe_entry
 from parley.records import Evidence
-from parley.rooms.ballots import Rating
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 
@@ -55,6 +55,7 @@ _STEPS: dict[type[Tool], str] = {
     CheckCalendar: "Checking your calendar",
     Recommend: "Weighing options against your tastes and limits",
     OfferGroupQuestion: "Preparing a question for the group",
+    OfferComment: "Preparing a comment for the room",
     ExplainDecision: "Reading the room's record",
     ListWaiting: "Checking your inbox",
 }
@@ -205,6 +206,8 @@ class Toolbox:
                 return await workspace.recommend(person, tool)
             case OfferGroupQuestion():
                 return [await workspace.offer_question(person, tool)]
+            case OfferComment():
+                return [await workspace.offer_comment(person, tool)]
             case _:
                 raise TypeError(f"{tool.get_name()} is not a tool of the chat")
 
@@ -237,14 +240,19 @@ def _list_texts(found: AnswerRequest) -> Answer:
 
 
 def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:
-    """Yield a room's record, then the person's rating of each option with its reasons, best first."""
+    """Yield a room's record, then the twin's verdict or the person's ratings, best first, each with its reasons."""
     yield report.result
+    if report.verdict:
+        against = dict(_find_reasons(report.against, request))
+        text = f"{report.verdict} Against it: {'; '.join(against)}." if against else report.verdict
+        yield ToolResult(text, (*report.result.evidence, *against.values()), report.result.link)
     if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
 
     ranked = sorted(report.ratings.items(), key=lambda pair: -pair[1].score)
     for label, rating in ranked[:_MAX_OPTIONS]:
-        reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
+        ids = {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
+        reasons = dict(_find_reasons(ids, request)) if rating.is_opinion or rating.predicted else {}
         score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
         why = "; ".join(reasons)
         if rating.is_own and not (rating.veto and why):
@@ -260,14 +268,12 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         yield ToolResult(f"The room shows {len(omitted)} more options.")
 
 
-def _find_reasons(rating: Rating, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
-    """Yield a phrase and a citation for each entry, appointment and passage behind a rating.
+def _find_reasons(ids: Collection[str], request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
+    """Yield a phrase and a citation for each entry, appointment and passage with one of these IDs.
 
     They are looked up in the request, which has nothing that was forgotten since the vote.
     """
     profile = request.profile
-    ids = {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
-
     for entry in profile.entries:
         if entry.id in ids:
             yield describe_entry(entry, profile), cite_entries([entry])[0]

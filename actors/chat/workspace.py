@@ -104,8 +104,15 @@ class OfferGroupQuestion(Tool):
     project: str | None = Field(default=None, description="The ID of the project with the people whom they mean.")
 
 
+class OfferComment(Tool):
+    """Show the person a button that posts their comment in an open room. Write in their name, and nothing private."""
+
+    room: str = Field(description="The room's ID.")
+    text: str = Field(min_length=1, max_length=2_000)
+
+
 class ExplainDecision(Tool):
-    """Read an open or closed room: its record, who said what, and the person's position, note and ballot."""
+    """Read an open or closed room: its proposal or record, who said what, your verdict or ballot, and its questions."""
 
     room: str | None = Field(default=None, description="The room's ID, or null for the latest decision.")
 
@@ -137,6 +144,7 @@ OWNER_TOOLS = (
     *GUEST_TOOLS,
     Recommend,
     OfferGroupQuestion,
+    OfferComment,
     ExplainDecision,
     ListWaiting,
     ListEntries,
@@ -174,12 +182,16 @@ class ParticipantReport:
         ratings: The person's as they count, by label. There are none if they take no part.
         voted_in_person: Not only their twin voted.
         words: Their twin's reasons, their own position and note, and the messages with their speakers, newest first.
+        verdict: In a debate, what their twin makes of the proposal.
+        against: The IDs of their entries and appointments that speak against it.
     """
 
     result: ToolResult
     ratings: Mapping[str, Rating]
     voted_in_person: bool
     words: Sequence[ToolResult] = ()
+    verdict: str = ""
+    against: Collection[str] = ()
 
 
 class Workspace(Protocol):
@@ -202,6 +214,9 @@ class Workspace(Protocol):
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
         """Prepare a question for one of the person's groups, and send nothing."""
+
+    async def offer_comment(self, person: str, tool: OfferComment) -> ToolResult:
+        """Prepare the person's comment for an open room, and send nothing."""
 
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""

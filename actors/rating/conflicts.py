@@ -16,7 +16,7 @@ from parley.issues import Issue
 from parley.options import Candidate
 from parley.profile.base import CheckContext
 from parley.profile.description import format_period
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.unread import Unread
@@ -65,6 +65,16 @@ def digest_limits(profile: Profile) -> str:
     return derive_id("limits", profile.timezone, *entries, *answers, *appointments).hex
 
 
+def fingerprint_limits(profile: Profile) -> list[str]:
+    """Return a short hash of each entry that can cause a conflict. It changes if the entry is corrected."""
+    return [_fingerprint(entry) for entry in profile.current if may_cause_conflict(entry.value)]
+
+
+def _fingerprint(entry: ProfileEntry) -> str:
+    content = entry.value.model_dump_json(), entry.scope.model_dump_json()
+    return derive_id("limit", entry.id, entry.status, *content).hex[:12]
+
+
 def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
     """Hash the person's hard limits, strong dislikes, knowledge and answers that may conflict with a decision.
 
@@ -101,6 +111,9 @@ class ConflictChecker:
         """
         if digest_limits(profile) == query.counted_digest:
             return []
+        if query.known_limits:
+            news = [entry for entry in profile.entries if _fingerprint(entry) not in query.known_limits]
+            profile = profile.replace(entries=news)
         async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
             evaluation = await self._evaluate(profile, query)
 

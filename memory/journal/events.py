@@ -19,7 +19,7 @@ from parley.events import JournalEvent
 from parley.events.base import is_event_id
 from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
-from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted
+from parley.events.room import BallotCounted, ResultReached, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import NewEvent, StoredEvent, select
@@ -379,9 +379,9 @@ class PostgresJournal:
         """
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
-    async def list_ballots_awaiting_import(self) -> list[StoredEvent[BallotCast]]:
-        """List the ballots of open rooms that were cast during an import, and have not been asked for again."""
-        return select(parse_valid_events(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
+    async def list_awaiting_import(self) -> list[StoredEvent]:
+        """List open rooms' ballots and positions that date from an import, and have not been asked for again."""
+        return list(parse_valid_events(await self._postgres.fetch_all("awaiting_import")))
 
     def listen(self) -> AsyncGenerator[str]:
         """Yield a stream's address after each append that somebody may wait for, and "" if any may have been missed."""

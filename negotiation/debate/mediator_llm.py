@@ -15,6 +15,7 @@ from parley.identity import derive_id
 from parley.issues.choice import ChoiceIssue
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.set_aside import never_store
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.base import parse_amount
@@ -343,7 +344,8 @@ class LlmMediator:
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""
-        return await PROPOSE.run(self.model, briefing)
+        with never_store(asked.text for asked in briefing.asked_twins):
+            return await PROPOSE.run(self.model, briefing)
 
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         """Return the facts that a planner's text states."""

@@ -73,6 +73,13 @@ def find_next_pass(debate: Debate) -> datetime | None:
     return max(times) + PAUSE if times else None
 
 
+def has_failed(debate: Debate) -> bool:
+    """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
+    if debate.history.status != "open" or is_pass_due(debate) or find_next_pass(debate):
+        return False
+    return debate.outcome == "failed" or (debate.outcome == "done" and debate.proposal is None)
+
+
 def awaits_answers(debate: Debate) -> bool:
     """Return whether the mediator has asked people instead of proposing, and some have yet to answer."""
     return debate.outcome == "awaits_answers" and bool(debate.list_open_questions())

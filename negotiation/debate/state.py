@@ -242,7 +242,9 @@ class Debate:
                 self._limit_answers[submission.question] = submission
             case PlanSubmitted():
                 self.plan = submission
-            case ProfileChanged(person=person) | Joined(person=person) | Withdrawal(person=str(person), sources=[_, *_]):
+            case ProfileChanged(person=person) | Joined(person=person):
+                self._changed[person] = version
+            case Withdrawal(person=str(person), sources=[_, *_]):  # Its twin may have lost an entry.
                 self._changed[person] = version
             case Reopened():  # A closed room is not told of changed profiles.
                 self._changed[None] = version

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from negotiation.debate.count import count_debate, find_response, is_vetoed, list_answered
 from negotiation.debate.passes import announce
-from negotiation.debate.schedule import find_next_pass, is_pass_due
+from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.reader import Reader
 from parley.rooms.proposals import LimitKind, Proposal, Verdict, split_lines
@@ -62,7 +62,7 @@ class DebateView:
         return PublicDebate(
             proposal=self._publish(self._proposal) if self._proposal else None,
             notice=self._write_notice(),
-            has_failed=self._has_failed(),
+            has_failed=has_failed(debate),
             is_under_review=debate.config.is_under_review,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=tuple(agreed) if self._reader.insider else (),
@@ -131,13 +131,6 @@ class DebateView:
                 earlier = [version for version in earlier if version.resolution.id == id] or earlier
         return earlier[-1] if earlier else None
 
-    def _has_failed(self) -> bool:
-        """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
-        debate = self._debate
-        if self._history.status != "open" or is_pass_due(debate) or find_next_pass(debate):
-            return False
-        return debate.outcome == "failed" or (debate.outcome == "done" and debate.proposal is None)
-
     def _write_notice(self) -> str:
         """Return code's sentence on why there is no decision or no firm one, or "" if there is nothing to say."""
         debate = self._debate
@@ -150,7 +143,7 @@ class DebateView:
 
         if self._history.waiting_for == "llm":
             return "The LLM is not available. The debate goes on when it is back."
-        if self._has_failed():
+        if has_failed(debate):
             return _UNDECIDED["incomplete" if debate.outcome == "failed" else self._result.outcome]
         if debate.outcome == "awaits_text":
             return "A twin is still reading. The debate goes on when it has finished."

@@ -169,15 +169,18 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
         if isinstance(submission, Left | Removed) and stored.version < submitted.version <= end:
             departures.append(Departure(person=submission.person, at=submitted.occurred_at))
 
+    ballots = {} if result.resolution else record.ballots  # A debate's ballots are about other options.
     return Closing(
         at=stored.occurred_at,
         proposal=asked.replace(issues=tuple(issues.values()), context=(), description="", searches=()),
         winner=result.winner,
+        resolution=result.resolution,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,
         not_attending=result.not_attending,
         missed=result.missed,
-        limits_digests={person: ballot.limits_digest for person, ballot in record.ballots.items()},
+        limits_digests={person: ballot.limits_digest for person, ballot in ballots.items()},
+        known_limits={person: verdict.known_limits for person, verdict in record.verdicts.items()},
         departures=tuple(departures),
     )
 
@@ -193,6 +196,7 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
         against="decision",
         since=asked.asked_at,
         counted_digest=closing.limits_digests.get(person),
+        known_limits=closing.known_limits.get(person, ()) if closing.resolution else (),
     )
 
 
@@ -282,6 +286,10 @@ def _was_counted(cause: ConflictCause, person: str, record: CountState) -> bool:
 
     A doubt that was counted made the decision provisional, and the room itself asks about it.
     """
+    if record.result and record.result.resolution:  # If it was a veto, the person has lifted it.
+        verdict = record.verdicts.get(person)
+        return verdict is not None and not verdict.cited.isdisjoint(cause.ids)
+
     ballot = record.ballots.get(person)
     rating = ballot.index_ratings().get((cause.issue, cause.candidate)) if ballot else None
     if rating is None:

@@ -53,6 +53,10 @@ def describe_for_person(
         return []
 
     zone = ZoneInfo(timezone)
+    if result.resolution:
+        own = result.resolution.facts.select(person).replace(dishes=())
+        return [f"For you: {line}" for line in own.describe(asked.get_name, zone)]
+
     lines = describe_work(asked, winner, person, zone)
     if person in result.not_attending:
         return [*lines, _WITHOUT_YOU]

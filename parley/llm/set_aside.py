@@ -33,6 +33,7 @@ log = logging.getLogger(__name__)
 _GROUPS = 8  # Halving would take three times the rounds, and each round may last a whole timeout.
 _MAX_SHOWN_CHARS = 200
 _REQUIRED = ContextVar[Sequence[str]]("required_texts", default=())
+_UNSTORED = ContextVar[Sequence[str]]("unstored_texts", default=())
 
 
 class SetAsideStore(Protocol):
@@ -54,6 +55,11 @@ def require_texts(texts: Iterable[str]) -> AbstractContextManager[None]:
     An answer without them would mislead. So if part of one is set aside, the request raises `LlmSetAside`.
     """
     return bind_variable(_REQUIRED, list(texts))
+
+
+def never_store(texts: Iterable[str]) -> AbstractContextManager[None]:
+    """Name texts that no store may hold. If the block's requests fail for one, it is left out of them alone."""
+    return bind_variable(_UNSTORED, list(texts))
 
 
 def describe_sentence(sentence: str) -> str:
@@ -165,6 +171,8 @@ class SiftingModel:
 
             found = await tester.find_refused(required) or await tester.find_refused(others)
             for sentence in dict.fromkeys(found):
+                if any(holds(text, sentence) or text in sentence for text in map(mask_text, _UNSTORED.get())):
+                    continue
                 log.warning("a sentence that the LLM does not accept is set aside")
                 await self._store.add(sentence, time.monotonic() - written_at)
         return found

@@ -122,6 +122,7 @@ class Verdict(Value):
         against: The journal IDs of the entries that speak against it.
         misses: The meetings, numbered from 1, that an optional participant cannot attend.
         limits_digest: That of the hard limits which the twin knew.
+        known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
         booking_version: The stream version of the last booking that it knew, or 0.
         has_unread: The person has unread text, which may state a limit that matters here.
         llm_failure: Why only the facts were checked.
@@ -134,6 +135,7 @@ class Verdict(Value):
     against: tuple[str, ...] = ()
     misses: tuple[int, ...] = ()
     limits_digest: str = ""
+    known_limits: tuple[str, ...] = ()
     booking_version: int | None = None
     has_unread: bool = False
     llm_failure: LlmFailure | None = None

@@ -6,6 +6,7 @@ from parley.options import Choice, Option
 from parley.records import Value
 from parley.rooms.config import CloseReason, RoomStatus
 from parley.rooms.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
+from parley.rooms.proposals import Resolution
 from parley.rooms.question import RoomQuestion
 
 
@@ -21,18 +22,22 @@ class Closing(Value):
 
     Attributes:
         proposal: The question with the winner's candidates, and without the project's notes.
-        limits_digests: By person, that of the ballot that was counted.
+        resolution: What a debate has adopted.
+        limits_digests: By person, that of the ballot that a poll counted.
+        known_limits: By person, those of the verdict that a debate counted.
         departures: Those from then until the next closing.
     """
 
     at: AwareDatetime
     proposal: RoomQuestion
     winner: Option | None
+    resolution: Resolution | None = None
     provisional: bool
     is_best_guess: bool
     not_attending: tuple[str, ...]
     missed: tuple[MissedTime, ...]
     limits_digests: dict[str, str | None]
+    known_limits: dict[str, tuple[str, ...]] = Field(default_factory=dict)
     departures: tuple[Departure, ...]
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
@@ -59,6 +64,8 @@ class Standing(Value):
 
     Attributes:
         version: It includes the submissions up to this stream version.
+        is_under_review: It is a plan that notifies nobody yet.
+        lacks_proposal: It is a debate that has nothing to agree to.
         options: The labels of those that the organiser listed.
         winner: The label of the decision, or of the leading option if the organiser listed it.
         decision: The record's headline for the latest closing.
@@ -79,6 +86,8 @@ class Standing(Value):
     waiting_for: Awaited | None
     participants: tuple[str, ...]
     removed: tuple[str, ...]
+    is_under_review: bool = False
+    lacks_proposal: bool = False
     options: tuple[str, ...]
 
     outcome: Outcome | None

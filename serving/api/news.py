@@ -64,7 +64,7 @@ async def get_news(services: Services, access: Access, uid: Uid) -> dict[str, Pr
 def _lacks_vote(room: ListedRoom, person: str) -> bool:
     """Return whether a room waits for people, and has no answer of this participant that holds for what leads."""
     summary = room.summary
-    waits_for_people = summary.status == "open" and summary.turnout is not None
+    waits_for_people = summary.status == "open" and summary.turnout is not None and not summary.lacks_proposal
     return waits_for_people and person in summary.participants and person not in summary.voters
 
 

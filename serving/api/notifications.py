@@ -120,7 +120,7 @@ async def list_notifications(
     notifications = []
     for notification in latest:
         room = rooms.get(notification.stream or "")
-        content = await describe_notification(notification, room, adapters.registry, person.timezone)
+        content = await describe_notification(notification, room, adapters.registry, adapters.journal, person.timezone)
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content:

@@ -7,6 +7,7 @@ from pydantic import Field
 
 from graph import ontology
 from graph.ontology import Relation
+from graph.projection import name_answer_slot
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId, project_group
 from parley.records import Fact
@@ -19,6 +20,8 @@ from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
 from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
+
+_SIDES = {"for": "for the proposal", "against": "against the proposal", "neutral": "neutral", "": "not known"}
 
 
 class OpenProposal(Schema):
@@ -38,8 +41,8 @@ class VoteOut(Schema):
     """A vote as stored in the graph, with its period of validity."""
 
     person: PersonId
-    cast_by: str | None = Field(description="`twin`, `person`, `agreement` or `both`. Null in a graph of 0.3.0.")
-    choice: str = Field(description="The ID of the favourite option. Empty if there is none, or a tie.")
+    cast_by: str | None = Field(description="`twin`, `person` or `both`. Null in a graph of 0.3.0.")
+    choice: str = Field(description="The favourite option's ID, or `for`, `against` or `neutral`. Empty if none.")
     label: str
     confidence: float
     scores: dict[str, float]
@@ -79,7 +82,7 @@ async def get_proposal_status(
     as_of: Annotated[Timestamp | None, Field(description="The time of interest. Defaults to now.")] = None,
     person: ReadAs = None,
 ) -> ProposalStatus:
-    """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
+    """Get a proposal's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
     rooms = await query_rooms(services.adapters.journal, "room_of_proposal", proposal=pid)
     if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
@@ -94,9 +97,10 @@ async def get_proposal_status(
     if voter := person or access.caller.person:
         group = project_group(asked.project)
         source = ontology.twin(voter, voter)
-        facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
+        for slot in (name_answer_slot(pid), pid):
+            facts += await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, slot))
 
-    labels = view.label_options()
+    labels = _SIDES if view.config.has_debate else view.label_options()
     return ProposalStatus(
         proposal_id=pid,
         room_id=asked.room,

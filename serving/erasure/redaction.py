@@ -180,7 +180,7 @@ class Pseudonym:
         self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
     def apply(self, event: JournalEvent) -> JournalEvent:
-        """Return an event of the room, or a twin's event about it, without the person's identity, limits and questions."""
+        """Return an event of the room, or a twin's event about it, without the person's name, limits and questions."""
         if isinstance(event, PersonAsked) and event.question and event.question.person == self._person:
             event = PersonAsked(question=None)
         if isinstance(event, ResultReached):

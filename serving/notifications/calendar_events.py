@@ -31,6 +31,7 @@ class FeedEvent:
         end: Exclusive, of the same type as `start`. None if unknown.
         sequence: Increases whenever the event changes.
         rrule: The RFC 5545 rule of a series.
+        transparency: Set if it takes no time.
     """
 
     uid: str
@@ -42,6 +43,7 @@ class FeedEvent:
     changed_at: datetime = field(compare=False)
     sequence: int = field(default=0, compare=False)
     rrule: str | None = None
+    transparency: Literal["TRANSPARENT"] | None = None
 
 
 class RoomCalendar:
@@ -50,7 +52,7 @@ class RoomCalendar:
     def __init__(self, room: ListedRoom) -> None:
         self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
         for closing in room.closings:
-            decided = list(_build_events(closing, room.title))
+            decided = [*_build_events(closing, room.title), *_build_due_dates(closing)]
             self._changes.append((closing.at, decided))
             for departure in closing.departures if decided else ():
                 decided = [(event, people - {departure.person}) for event, people in decided]
@@ -114,9 +116,10 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
     for issue, candidate, first in times:
         positions[issue] += 1
         if first is not None:
+            name = candidate.label if closing.resolution else issue
             event = FeedEvent(
                 derive_event_uid(proposal.room, issue, positions[issue]),
-                sanitize_title(issue, title) if several else title,
+                sanitize_title(name, title) if several else title,
                 sanitize_title(format_option(winner, proposal.issues), ""),
                 *first,
                 status="TENTATIVE" if closing.provisional else "CONFIRMED",
@@ -125,6 +128,27 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
             )
             invited = set(proposal.participants)
             yield event, invited - closing.list_absent(issue, candidate.id)
+
+
+def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
+    """Yield a calendar event on the last day of each task that a debate has adopted, with its owner."""
+    resolution = closing.resolution
+    if resolution is None:
+        return
+
+    for number, task in enumerate(resolution.facts.tasks, 1):
+        if task.days:
+            event = FeedEvent(
+                derive_event_uid(closing.proposal.room, "task", number),
+                sanitize_title(f"Due: {task.label}", ""),
+                sanitize_title(resolution.headline, ""),
+                task.days.end,
+                task.days.end + timedelta(days=1),
+                status="TENTATIVE" if closing.provisional else "CONFIRMED",
+                changed_at=closing.at,
+                transparency="TRANSPARENT",
+            )
+            yield event, {task.owner}
 
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:

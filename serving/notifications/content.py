@@ -4,16 +4,23 @@ They hold the room's question, its headline, and what that means for the reader.
 quoted, because they can name limits, and third parties store e-mail.
 """
 
+from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
+from negotiation.deadline import find_deadline
+from negotiation.debate.state import Debate
+from negotiation.debate.view import DebateView
 from negotiation.outcomes.personal import describe_for_person
+from negotiation.reader import Reader
+from negotiation.state import RoomHistory
 from parley.identity import sanitize_title
+from parley.ports import Journal
 from parley.records import Value
 from serving.notifications.calendar_events import RoomCalendar
-from serving.room_index import ListedRoom
+from serving.room_index import ListedRoom, read_listed_room
 
 _REMOVED_FROM_PROJECT = (
     "The owner has removed you from this project. Nothing of it stays booked for you, and its decisions may no longer "
@@ -25,6 +32,7 @@ _PROJECT_WORDS = {
     "message": ("New messages", "Somebody has written in this project's conversation."),
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
+_MAX_CHANGED_LINES = 5
 _FIXED_WORDS = {
     "message": ("New comments", "Somebody has commented on this decision."),
     "seat": ("Seat requested", "Somebody wants to take part. They wait for your approval."),
@@ -54,6 +62,7 @@ async def describe_notification(
     notification: Notification,
     room: ListedRoom | None,
     registry: Registry,
+    journal: Journal,
     timezone: str,
 ) -> NotificationContent | None:
     """Return a notification's heading, title, text and link, or None if it has just ceased to apply.
@@ -69,11 +78,45 @@ async def describe_notification(
     if room is None:
         return None
     heading, text = _describe_room(notification, room, timezone)
+    if notification.kind in ("proposed", "question") and room.summary.status == "open":
+        # A proposal can be withdrawn, so no summary holds it.
+        history = RoomHistory(await read_listed_room(journal, room.stream))
+        if history.opening and history.get_config().has_debate:
+            if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
+                return None
+            heading, text = words
     if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
         text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
+
+
+def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str) -> tuple[str, str] | None:
+    """Return the heading and the text for an open debate's proposal or question. None if there is none any more."""
+    view = DebateView(Debate(history), Reader(person, insider=True), timezone)
+    debate = view.build_state()
+    if kind == "question" and debate.you and debate.you.questions:
+        return "Question for you", "Only you see this question. Your answer could change the proposal."
+    if kind == "question":
+        return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
+    if debate.proposal is None or debate.you is None:
+        return None
+
+    lines = [debate.proposal.headline]
+    if debate.you.is_asked_again:
+        lines += _list_changes("New", [line for line in debate.proposal.added if line != debate.proposal.headline])
+        lines += _list_changes("Dropped", debate.proposal.removed)
+    lines += [f"For you: {line}" for line in view.describe_for_reader()]
+    lines.append(_describe_wait(find_deadline(history), timezone))
+    return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
+
+
+def _list_changes(heading: str, lines: Sequence[str]) -> list[str]:
+    """Return the first of a proposal's changed lines, each after the heading, and how many more there are."""
+    listed = [f"{heading}: {line.removeprefix('- ')}" for line in lines[:_MAX_CHANGED_LINES]]
+    omitted = len(lines) - len(listed)
+    return [*listed, f"{heading}: {omitted} more."] if omitted else listed
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
@@ -104,7 +147,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "deadline":
             return "Deadline near", _describe_wait(summary.closes_at, timezone)
         case "reopened":
-            return "Reopened", "You can change your vote. Anything that was booked stays until the room closes again."
+            return "Reopened", "You can change your answer. Anything that was booked stays until the room closes again."
         case "decided" | "changed" if room.closings:
             return _describe_result(notification, room, timezone)
         case "invited" if person in summary.voters:

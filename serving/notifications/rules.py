@@ -5,12 +5,15 @@ from datetime import datetime, timedelta
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.deadline import find_deadline
+from negotiation.debate.count import find_response
+from negotiation.debate.schedule import has_failed
+from negotiation.debate.state import Debate
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.responses import find_leader, is_asked_again
 from negotiation.outcomes.turnout import get_turnout, list_answered
 from negotiation.state import CountState, RoomHistory
 from negotiation.summary import list_offered_times
-from parley.events.room import ResultReached, Submitted
+from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.submissions import (
@@ -36,14 +39,14 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
     """
     history = RoomHistory(events)
     project = history.get_config().proposal.project
-    if history.open_since is None:  # a draft, even if it was cancelled
+    if history.open_since is None or history.is_under_review:  # The first is a draft, even if it was cancelled.
         return RoomNotifications(project=project, notifications=())
 
     notifications = list(_announce(events, history))
     if history.status == "open" or not notifications:
         notifications += _invite(history)
     if not history.is_cancelled:
-        proposals = list(_propose(history))
+        proposals = list(_propose(history) if history.get_config().has_debate else _tell_of_lead(history))
         notifications += proposals
         notifications += _ask(events, history, {proposal.person for proposal in proposals})
     notifications += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
@@ -92,7 +95,31 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
 
 
 def _propose(history: RoomHistory) -> Iterator[NewNotification]:
-    """Yield a notification of what leads for each participant who is asked again.
+    """Yield a notification of an open debate's proposal for each participant who has yet to answer it.
+
+    It dates from when its resolution was posted, so a pass that keeps that notifies nobody.
+    """
+    debate = Debate(history)
+    if debate.proposal is None or history.status != "open" or not debate.config.wait_for_people:
+        return
+
+    version = history.version
+    for stored in reversed(select(history.events, ProposalMade)):
+        made = stored.event
+        if made.is_blocked or not made.proposal or made.proposal.resolution.id != debate.proposal.resolution.id:
+            break
+        version = stored.version
+    for person in _list_silent(debate):
+        yield NewNotification(person=person, kind="proposed", version=version)
+
+
+def _list_silent(debate: Debate) -> list[str]:
+    """Return the participants who have neither answered a debate's proposal nor left it to their twin."""
+    return [person for person in debate.config.proposal.participants if find_response(debate, person) == "none"]
+
+
+def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
+    """Yield a notification of what leads in a poll for each participant who is asked again.
 
     The others are not told, because a poll's lead moves with every vote.
     """
@@ -122,7 +149,7 @@ def _find_start_of_lead(history: RoomHistory, leader: Option) -> int:
 
 
 def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) -> Iterator[NewNotification]:
-    """Yield a notification for each person for whom the room has an open question.
+    """Yield a notification for each person for whom the room has an open question, and for an organiser who must act.
 
     A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
@@ -143,6 +170,8 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
     }
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
+    if config.opened_by and config.has_debate and has_failed(debate := Debate(history)):
+        latest[config.opened_by] = max(latest.get(config.opened_by, 0), debate.heard_version)
 
     for person, version in latest.items():
         yield NewNotification(person=person, kind="question", version=version)
@@ -154,10 +183,16 @@ def _remind(history: RoomHistory) -> Iterator[NewNotification]:
     if record.result is None:
         return
 
-    counted = set(history.get_config(record).proposal.participants)
-    counted = counted.intersection(history.get_config().proposal.participants)
+    if history.get_config().has_debate:
+        debate = Debate(history)
+        silent = _list_silent(debate) if debate.proposal else []
+    else:
+        counted = set(history.get_config(record).proposal.participants)
+        counted = counted.intersection(history.get_config().proposal.participants)
+        silent = counted - list_answered(history, record, record.result)
+
     version = _find_latest(history, Reopened, DeadlineChanged)
-    for person in counted - list_answered(history, record, record.result):
+    for person in silent:
         yield NewNotification(person=person, kind="deadline", version=version)
 
 
@@ -254,7 +289,7 @@ def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tupl
             chosen.add((choice.issue, candidate.label, candidate.start, candidate.end))
             absences.append(result.list_absent(choice.issue, candidate.id))
 
-    outcome = chosen or result.outcome
+    outcome = result.resolution.id if result.resolution else chosen or result.outcome
     for person in _list_readers(history, record):
         missed = [person in absent for absent in absences]
         yield person, (outcome, result.provisional, missed)

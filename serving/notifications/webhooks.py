@@ -37,7 +37,10 @@ _TIMEOUT_S = 15.0
 
 
 class DecisionPayload(Value):
-    """A result without anybody's reasons. Of a room's decisions, the highest `round` applies."""
+    """A result without anybody's reasons. Of a room's decisions, the highest `round` applies.
+
+    Of a debate, `winner` is the headline, `wording` all that it has adopted, and `choices` are its facts.
+    """
 
     room_id: str
     proposal_id: str
@@ -47,6 +50,7 @@ class DecisionPayload(Value):
     provisional: bool
     best_guess: bool
     winner: str | None
+    wording: str
     choices: tuple[Choice, ...]
     round: int
 
@@ -143,6 +147,7 @@ def _build_event(stored: StoredEvent[ResultReached], proposal: RoomQuestion) -> 
         provisional=result.provisional,
         best_guess=result.is_best_guess,
         winner=result.winner.label if result.winner else None,
+        wording=result.winner.wording if result.winner else "",
         choices=result.winner.choices if result.winner else (),
         round=stored.event.round,
     )

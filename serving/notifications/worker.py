@@ -160,7 +160,7 @@ class NotificationWorker:
         base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
         room = next(iter(rooms), None)
-        content = await describe_notification(notification, room, self._registry, person.timezone)
+        content = await describe_notification(notification, room, self._registry, self._journal, person.timezone)
         if content is None:
             return
 

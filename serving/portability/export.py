@@ -256,7 +256,7 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 - `files/`: your uploads and the files from connected sources ({sum(len(upload.files) for upload in manifest.uploads)})
 - `records/`: your projects, sources, uploads and receipts. Credentials are omitted
 - `{JOURNAL}`: all that your twin has learned, one event per line. Its memories and graph are built from these
-- `elsewhere.jsonl`: your ballots, verdicts, words and private questions in rooms, and your notes and messages to projects
+- `elsewhere.jsonl`: your ballots, verdicts, words and private questions in rooms, your notes and messages to projects
 - `{MANIFEST}`, `texts/`: for another Parley, which can import this zip:
 
       curl -F file=@parley-{manifest.person.uid}.zip $URL/people/{manifest.person.uid}/import"""

@@ -15,7 +15,7 @@ from typing import Protocol
 
 from actors.profile.memories import list_retracted_ids
 from graph.ontology import proposal
-from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
+from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes, find_voter
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
@@ -23,7 +23,7 @@ from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from parley.errors import ServerError, SyncError
 from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn
-from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
+from parley.events.room import PoolBuilt, ProposalMade, ResultReached, RoomOpened
 from parley.events.twin import EntriesLinked, Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
@@ -172,7 +172,7 @@ class Projector:
             is_room = stream != project_address(project)
             room = await read_listed_room(journal, stream) if is_room else []
             async with self._log_locks[project]:  # A running write may still hold an erased decision.
-                await graph.retract(group, [*ids, *(str(ballot.id) for ballot in select(room, BallotCounted))])
+                await graph.retract(group, [*ids, *(str(vote.id) for vote in room if find_voter(vote.event))])
                 await self._deps.decisions.store.mark_unprojected(project, list(ids))
 
             if room:
@@ -246,30 +246,30 @@ class Projector:
         return len(batch.ids)
 
     async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
-        """Write to the graph what a room's `new` events change: its question, its counted ballots and its decisions.
+        """Write to the graph what a room's `new` events change: its question, its votes and its decisions.
 
         Nothing else of a count reaches the graph. Raises SyncError if the room's opening is missing.
         """
-        ballots = select(new, BallotCounted)
+        votes = [stored for stored in new if find_voter(stored.event)]
         is_new = bool(select(new, RoomOpened))
         closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]
-        if not (ballots or closings or is_new):
+        if not (votes or closings or is_new):
             return
 
-        frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt])
+        frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt, ProposalMade])
         if not select(frame, RoomOpened):
             raise SyncError(f"{stream} has no config event")
         project = frame[0].narrow(RoomOpened).event.config.proposal.project
 
         if closings or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *closings]))
-        await self._write_shared_facts(project, [*frame, *ballots])
+        await self._write_shared_facts(project, [*frame, *votes])
         if closings:
             await self._write_decisions(project)
 
     async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:
         """Write the facts of a project's or a room's events to the graph, and retract those of withdrawn messages."""
-        uids = {stored.event.ballot.person for stored in select(events, BallotCounted)}
+        uids = {voter for stored in events if (voter := find_voter(stored.event))}
         uids |= {stored.event.person for stored in select(events, DocumentShared)}
         uids |= {stored.event.by for stored in select(events, MessagePosted) if stored.event.by}
         people = await self._deps.registry.list_people(list(uids)) if uids else []

@@ -13,12 +13,14 @@ from datetime import datetime
 from functools import cached_property, partial
 from itertools import batched, filterfalse
 
+from actors.checking import may_need_unread
 from actors.directory import TwinHandle
 from actors.rating.conflicts import may_cause_conflict
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
+from negotiation.debate.state import Debate
 from negotiation.lifecycle import list_unconfirmed
 from negotiation.outcomes.conflicts import ANY_TIME, add_margin
 from negotiation.panel import ProjectRecords, load_briefing
@@ -28,7 +30,7 @@ from negotiation.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
-from parley.events.room import ResultReached, Submitted
+from parley.events.room import BallotCast, PositionWritten, ResultReached, Submitted
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -49,9 +51,12 @@ from parley.identity import derive_id, is_pseudonym, new_transaction, parse_owne
 from parley.journal import StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, limit_llm_time
 from parley.ports import Clock
+from parley.posts import derive_post_id
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
 from parley.rooms.ballots import Ballot, Rating
+from parley.rooms.facts import Facts
+from parley.rooms.proposals import Draft, Verdict
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
 from parley.rooms.topics import may_have_topic
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
@@ -64,6 +69,10 @@ _CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 _ROOMS_AT_ONCE = 50
 _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
+_MATTERS_BY_LIMITS = (
+    AppointmentImported | CalendarCovered | TimeBooked | DocumentImported | EntriesLinked | MessageUnread
+)
+"""Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
 
 _MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
 _AFFECTS_ROOMS = (
@@ -245,7 +254,7 @@ class RecountScheduler:
         with bind_cause(Cause(person, Priority.ROOM)):
             for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
                 if room != informed:
-                    await self._review(room, person, learned[-1])
+                    await self._review(room, person, relevant, learned[-1])
             await self.conflicts.follow_twin(person, relevant, informed)
 
         if any(isinstance(event, LimitsConfirmed | UnreadDismissed) for event in relevant):
@@ -274,6 +283,10 @@ class RecountScheduler:
         has_unread = await twin.call(TwinMemory.has_unread_text)
         for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
             history = await self._load_room(room)
+            if history.opening and history.get_config().has_debate:
+                await self._follow_reading_in_debate(history, person, reading, has_unread=has_unread)
+                continue
+
             ballot = history.current.ballots.get(person)
             if ballot is None:
                 continue
@@ -287,6 +300,19 @@ class RecountScheduler:
         if not reading.is_long:
             with bind_cause(Cause(person, Priority.ROOM)):
                 await self.conflicts.follow_twin(person, (), None)
+
+    async def _follow_reading_in_debate(
+        self, history: RoomHistory, person: str, reading: ReadingStatus, *, has_unread: bool
+    ) -> None:
+        """Have a twin that has stopped reading check a proposal again, if unread text has come or gone."""
+        debate = Debate(history)
+        verdict = debate.get_verdict(person)
+        asked = debate.config.proposal
+        if verdict is None or reading.is_running:
+            return
+        if verdict.has_unread != (has_unread and may_need_unread(asked, Draft(proposal=debate.checked))):
+            key = _make_reading_key(person, str(history.current.number))
+            await self._submit(asked.room, ProfileChanged(person=person), key)
 
     async def _reopen_for_missed_answer(self, room: str) -> None:
         """Have a room that has just closed count again, if somebody's confirmation of limits missed its last count."""
@@ -305,15 +331,22 @@ class RecountScheduler:
         if person in list_unconfirmed(history, self.clock.now()):
             await self._submit(history.get_config().proposal.room, Reopened(), f"confirmed:{history.current.number}")
 
-    async def _review(self, room: str, person: str, change: StoredEvent) -> None:
+    async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
 
-        `room` is its address, and `change` the event that changed the profile.
+        `room` is its address, `news` what has changed in the profile, and `change` the last event that came with it.
         """
         history = await self._load_room(room)
+        if history.status != "open":
+            return
+        if history.get_config().has_debate:  # To find out whether its twin would judge differently is to check again.
+            if await self._may_change_verdict(Debate(history), person, news):
+                await self._request_recount(room, person, change.id.hex)
+            return
+
         try:
             with limit_llm_time(_CHECK_S):
-                if history.status == "open" and await self._is_affected(history, person, change.recorded_at):
+                if await self._is_affected(history, person, change.recorded_at):
                     await self._request_recount(room, person, change.id.hex)
         except VoteError as error:
             if error.retryable:
@@ -326,11 +359,15 @@ class RecountScheduler:
         Args:
             check_reading: Takes a person's ID and returns what their twin is reading, without waking it.
         """
-        for cast in await self.journal.list_ballots_awaiting_import():
-            person = cast.event.ballot.person
-            if _has_stopped_reading(cast.event.ballot, await check_reading(person)):
-                key = _make_reading_key(person, cast.event.basis)
-                await self._request_recount(cast.stream, person, key)
+        for stored in await self.journal.list_awaiting_import():
+            match stored.event:
+                case BallotCast(ballot=ballot, basis=basis):
+                    if _has_stopped_reading(ballot, await check_reading(ballot.person)):
+                        key = _make_reading_key(ballot.person, basis)
+                        await self._request_recount(stored.stream, ballot.person, key)
+                case PositionWritten(opening=opening):
+                    if not (await check_reading(opening.person)).is_awaited:
+                        await self._request_recount(stored.stream, opening.person, stored.id.hex)
 
     async def _request_recount(self, stream: str, person: str, key: str) -> None:
         """Tell the room at an address that a person's profile has changed, so that it counts again."""
@@ -340,6 +377,22 @@ class RecountScheduler:
         """Submit something once per `key`, unless the room is gone or no longer takes it. The projector starts it."""
         with suppress(RequestError, InvalidEventError):
             await Rooms(self.journal, self.clock).submit(room, submission, key=key)
+
+    async def _may_change_verdict(self, debate: Debate, person: str, news: Sequence[Event]) -> bool:
+        """Return whether a twin's news can matter to a debate. Whatever is missed here is checked before it closes.
+
+        What it has learned from its person's words in this very room is no news: it read them before it last answered.
+        """
+        said = [*debate.history.conversation.messages, *debate.history.conversation.confidences]
+        own_posts = {derive_post_id(person, words.content.id) for words in said if words.person == person}
+        news = [event for event in news if not (isinstance(event, PreferenceStated) and event.post in own_posts)]
+        if not all(isinstance(event, _MATTERS_BY_LIMITS) for event in news):
+            return True
+
+        verdict = debate.get_verdict(person)
+        if verdict is None or not any(_may_touch(event, debate, verdict) for event in news):
+            return False
+        return await self.twin(person).call(Twin.digest_limits) != verdict.limits_digest
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Return whether a twin missed the last count, or would now cast another ballot or offer other days.
@@ -364,6 +417,21 @@ class RecountScheduler:
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
+
+
+def _may_touch(event: Event, debate: Debate, verdict: Verdict) -> bool:
+    """Return whether an event can bear on a debate's proposal. An appointment must be near one of its meetings."""
+    times = _list_times(event)
+    if not isinstance(event, AppointmentImported | TimeBooked) or verdict.vetoes or verdict.doubts:
+        return True  # It may also have set a time free.
+
+    facts = debate.checked.resolution.facts.select(verdict.person) if debate.checked else Facts()
+    if facts.tasks:
+        return True
+    for meeting in facts.meetings:
+        if meeting.repeats or any(start < meeting.end and meeting.start < end for start, end in times):
+            return True
+    return False
 
 
 def _has_stopped_reading(ballot: Ballot, reading: ReadingStatus) -> bool:

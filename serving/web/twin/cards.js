@@ -1,4 +1,4 @@
-// The cards of a chat: options that the twin advises on, and a question to put to a group.
+// The cards of a chat: options that the twin advises on, and a question or a comment to put to a group.
 
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
@@ -31,10 +31,30 @@ function renderOptionCard({ label, is_recommended, score, proposal, explanation,
 }
 
 /**
+ * Show a comment that the person can edit, and post in an open room.
+ * @param {string} room @param {string} person @param {string} text
+ */
+function renderComment(room, person, text) {
+  const box = h("textarea", { rows: 3, dir: "auto", "aria-label": "Your comment" }, text);
+  const send = async () => {
+    await post("/rooms/{id}/messages", { id: room, body: { text: box.value, person } });
+    navigate(path`#/rooms/${room}`);
+  };
+  return h(
+    ".card.stack.group-question",
+    { role: "group", "aria-label": "Post in the room" },
+    h("small", "Post it in the room, under your name? Of this chat, they see only:"),
+    box,
+    actions(button("Post it", send, { class: "primary" })),
+  );
+}
+
+/**
  * Show every word that would leave the private chat, and a button for each group that can be asked.
  * @param {Conversation} conversation @param {Api.GroupQuestion} offered @param {string} messageId
  */
-export function renderGroupQuestion({ session, projects }, { project, question, options }, messageId) {
+export function renderGroupQuestion({ me, session, projects }, { project, room, question, options }, messageId) {
+  if (room) return renderComment(room, me.uid, question);
   const groups = projects.filter(({ id, members }) => members.length > 1 && (!project || id === project));
   const issues = options.length ? [{ name: "choice", options: options.map((label) => ({ label })) }] : [];
   /** @param {string} group */
