@@ -2713,8 +2713,8 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, search_decisions, check_calendar, recommend, offer_group_question, explain_decision,
-    list_waiting, list_entries, list_changes, look_up_name.
+    """One of: search_memory, search_decisions, check_calendar, recommend, offer_group_question, offer_comment,
+    explain_decision, list_waiting, list_entries, list_changes, look_up_name.
     """
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
@@ -2938,9 +2938,9 @@ class VoteOut(Model):
 
     person: str
     cast_by: str | None
-    """`twin`, `person`, `agreement` or `both`. Null in a graph of 0.3.0."""
+    """`twin`, `person` or `both`. Null in a graph of 0.3.0."""
     choice: str
-    """The ID of the favourite option. Empty if there is none, or a tie."""
+    """The favourite option's ID, or `for`, `against` or `neutral`. Empty if none."""
     label: str
     confidence: float
     scores: dict[str, float]

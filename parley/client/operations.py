@@ -567,7 +567,7 @@ class Operations:
     def get_proposal_status(
         self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
     ) -> models.ProposalStatus:
-        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
+        """Get a proposal's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
 
     @operation("POST", "/recommendations/generate")
     def recommend(
