@@ -8,6 +8,11 @@ from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
 @pytest.fixture
 def team(client: ApiClient) -> Team:
     project = uuid4().hex[:8]

@@ -3,12 +3,24 @@
 from contextlib import closing
 from typing import Any
 
+import pytest
+
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
 QUESTION = "Dinner on Friday at 7pm: pizza, sushi or the steakhouse?"
+
+
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
+@pytest.fixture(scope="module")
+def server(keyless_server: RunningServer) -> RunningServer:
+    return keyless_server
 
 
 def wait_for_count(client: ApiClient, room: str) -> dict[str, Any]:

@@ -13,6 +13,11 @@ DIARY = "Nobody knows about Casablanca."
 
 
 @pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
+@pytest.fixture(scope="module")
 def export(client: ApiClient) -> dict[str, str]:
     mia, _ = client.create_group("moving", {"mia": {}, "ned": {"diary.md": DIARY}})
     client.upload(mia, {"../notes.md": NOTES}, project="moving")

@@ -8,6 +8,11 @@ from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, make_options, wait_for
 
 
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
 def list_kinds(client: ApiClient, person: str) -> list[str]:
     return [question.kind for question in client.api.list_questions(person)]
 

@@ -29,6 +29,11 @@ NEXT_FRIDAY = "2026-07-17"
 WELCOME = "Welcome to my own corner of the web."
 
 
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
 class Team:
     """A new project of Ana and Ben. What is said, entered and uploaded is Ana's."""
 
