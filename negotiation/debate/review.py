@@ -70,7 +70,7 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     for asked in move.to_people:  # A person may be reminded of their own confidence.
         struck.update(_find_copied(debate, briefing, [_word_question(asked)], reader=asked.person))
 
-    new = [asked for asked in move.to_people if asked.id not in debate.questions]
+    new = [asked for asked in move.to_people if asked.id not in {*debate.questions, *debate.replies}]
     questions = [asked for asked in new if _word_question(asked) not in struck]
     if move.proposal is None:
         return Review(None, questions, checks, None if questions else Setback(struck=sorted(struck)))
