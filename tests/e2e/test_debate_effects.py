@@ -8,7 +8,7 @@ import pytest
 
 from tests.e2e import stores
 from tests.e2e.choir import Choir
-from tests.e2e.server import RunningServer, wait_for
+from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 HEADLINE = "We cook a stew on 16 June."
@@ -30,8 +30,13 @@ class Cooks(Choir):
     def use(self, name: str, tool: str, **arguments: str) -> dict[str, Any]:
         return self[name].ask(self.uid(name), "Please.", tool={"name": tool, "arguments": arguments})
 
+    def wait_for_jobs(self) -> None:
+        operator = ApiClient.at(self.server.url)
+        with operator.http:
+            operator.wait_for_jobs()
+
     def debate(self) -> str:
-        self["ana"].wait_for_jobs()
+        self.wait_for_jobs()
         room = self.ask(others=("ben",), mode="debate")
         self.read(room)
         return room
@@ -113,7 +118,7 @@ def test_a_limit_that_blocks_a_proposal_is_quoted_to_its_person_and_can_be_lifte
 
     cooks["ben"].api.answer_question(cooks.uid("ben"), question=question.id, answer="Yes")
     cooks.agree(room)
-    cooks["ben"].wait_for_jobs()
+    cooks.wait_for_jobs()
     assert cooks.list_asked("ben", room) == [], "what he has lifted is no conflict"
 
 
@@ -128,7 +133,7 @@ def test_only_a_new_limit_costs_a_call_and_brings_a_conflict(cooks: Cooks, llm: 
     room = cooks.debate()
     calls = len(llm.list_prompts("Judgements"))
     cooks.agree(room)
-    cooks["ben"].wait_for_jobs()
+    cooks.wait_for_jobs()
     assert cooks.list_asked("ben", room) == []
     assert len(llm.list_prompts("Judgements")) == calls
 
