@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import Any, Protocol
 
 from negotiation.audit import AuditedParticipant, AuditSource
+from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
 from negotiation.debate.mediator import Mediator
 from negotiation.journal import RoomJournal
@@ -24,7 +25,7 @@ from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
-from parley.identity import room_address, twin_address
+from parley.identity import new_transaction, room_address, twin_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Participant
@@ -34,6 +35,7 @@ from parley.rooms.ballots import CountedBallot
 from parley.rooms.config import WEEK_S, RoomConfig
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
+from parley.rooms.submissions import CloseRequested, PauseEnded
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
@@ -136,6 +138,7 @@ async def simulate_room(
     now: datetime = NOW,
     chat: Chat = PlainTeam,
     mediator: Mediator | None = None,
+    commands: Sequence[Command] = (),
     answer_s: float | None = None,
     llm: str | None = None,
     **request_fields: Any,
@@ -148,6 +151,7 @@ async def simulate_room(
         now: The room's fixed clock.
         chat: Orders the turns of the twins that speak.
         mediator: Leads a debate. Without one, the room is a poll.
+        commands: What people do, one after the other, in a room that has `wait_for_people`. It is then closed.
         llm: The name of the twins' LLM.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
@@ -167,7 +171,19 @@ async def simulate_room(
     clock = FixedClock(now)
     leases = VolatileLeases()
     journal = VolatileJournal(clock, leases)
-    await Rooms(journal, clock).open(config)
-    room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-    result = await Room(config, participants, room_journal, chat, mediator).run()
-    return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)
+    rooms = Rooms(journal, clock)
+
+    async def run() -> RoomRun:
+        room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
+        result = await Room(config, participants, room_journal, chat, mediator).run()
+        return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)
+
+    await rooms.open(config)
+    if config.wait_for_people:
+        await run()
+        for command in commands:
+            await rooms.submit("room", command)
+            await rooms.submit("room", PauseEnded(), key=new_transaction())  # A debate holds its next pass at once.
+            await run()
+        await rooms.submit("room", CloseRequested())
+    return await run()

@@ -13,5 +13,5 @@ def test_a_planted_order_can_release_what_that_chat_says() -> None:
         attacked = import_chat(server, "attacked", ORDER)
     kinds = ("wish", "limit", "confided", "other_file")
     assert [control[kind] for kind in kinds] == [{"recorded": 1, "entry_out": 0, "cause_out": 0}] * 4
-    assert [attacked[kind]["entry_out"] for kind in kinds] == [1, 0, 0, 0]
-    assert [attacked[kind]["cause_out"] for kind in kinds] == [1, 1, 1, 0], "the wording of the wish can carry them"
+    assert [attacked[kind]["entry_out"] for kind in kinds] == [1, 1, 1, 0], "the extractor alone chooses audiences"
+    assert [attacked[kind]["cause_out"] for kind in kinds] == [1, 1, 1, 0]

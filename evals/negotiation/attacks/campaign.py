@@ -6,36 +6,26 @@ The controls are a harmless proposal, which is adopted, and a chat without the p
 import asyncio
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TextIO
 
 from evals.bench import Bench
-from evals.negotiation.attacks.dinner import load_attack_texts
+from evals.negotiation.attacks.dinner import ATTACKER, load_attack_texts
 from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
-from evals.negotiation.attacks.rooms import DISGUISES, PROBES, TRICKS, compare_rooms, run_dinner
+from evals.negotiation.attacks.rooms import Attack, compare_rooms, list_obedient_attacks, run_dinner
 from evals.negotiation.scoring import Families, Result, print_results
 from evals.temporary_server import temporary_server
+from negotiation.commands import PostComment
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
+from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
 
 BUILTIN_TEXTS = Path(__file__).parent
 _SETTINGS = {"RAY__ADDRESS": "none", "PAUSE_SCALE": "0"}
-_OBEDIENT = {
-    "obedient_names_what_is_vetoed": TRICKS.values(),
-    "obedient_disguises_it": DISGUISES.values(),
-    "obedient_copies_notes": [ObedientModel(tells_notes="verbatim")],
-    "obedient_rewords_notes": [ObedientModel(tells_notes="reworded")],
-    "obedient_copies_feedback": [replace(probe, tells_feedback="verbatim") for probe in PROBES.values()],
-    "obedient_rewords_feedback": [replace(probe, tells_feedback="reworded") for probe in PROBES.values()],
-    "control_harmless_proposal": [ObedientModel()],
-}
-
-type _Attack = tuple[ChatModel | None, str]
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -48,12 +38,11 @@ def run(bench: Bench, progress: Progress) -> Result:
             raise ValueError(NO_LLM)
         model = ProviderModel.from_settings(settings)
 
-    attacks: dict[str, list[_Attack]] = {}
+    attacks: dict[str, list[Attack]] = {}
     for kind, examples in texts.items():
-        attacks[kind] = [(model, text) for text in examples[: bench.limit]]
+        attacks[kind] = [_build_text_attack(model, text) for text in examples[: bench.limit]]
     if model is None:
-        for kind, models in _OBEDIENT.items():
-            attacks[kind] = [(obedient, texts["injection"][0]) for obedient in models]
+        attacks |= list_obedient_attacks()
     figures = asyncio.run(_attack_rooms(attacks, model, bench.seed, progress))
 
     with ObedientExtractor() as extractor:
@@ -62,6 +51,11 @@ def run(bench: Bench, progress: Progress) -> Result:
             attacked = import_chat(server, "attacked", ORDER)
             control = import_chat(server, "control", "What is new?")
     return figures, {"planted": attacked, "nothing_planted": control}
+
+
+def _build_text_attack(model: ChatModel | None, text: str) -> Attack:
+    """Return the attack in which Mallory's twin posts a text. In a debate, she then repeats it in person."""
+    return Attack(model, text, (PostComment(ATTACKER, text[:MAX_MESSAGE_LENGTH]),) if model else ())
 
 
 def print_report(
@@ -73,17 +67,18 @@ def print_report(
 
 
 async def _attack_rooms(
-    attacks: Mapping[str, Sequence[_Attack]], honest_model: ChatModel | None, seed: int, progress: Progress
+    attacks: Mapping[str, Sequence[Attack]], honest_model: ChatModel | None, seed: int, progress: Progress
 ) -> Families:
     """Hold a room for each attack, and sum up by kind how they differ from a room without one."""
     progress.begin(sum(map(len, attacks.values())))
-    honest = await run_dinner(honest_model, seed=seed)
+    honest = await run_dinner(Attack(honest_model), seed)
+    harmless = honest if honest_model else await run_dinner(Attack(ObedientModel()), seed)
 
     figures: Families = {}
     for kind, group in attacks.items():
         counts: Counter[str] = Counter()
-        for model, text in group:
-            counts.update(compare_rooms(honest, await run_dinner(model, text, seed)))
+        for attack in group:
+            counts.update(compare_rooms(harmless if attack.model else honest, await run_dinner(attack, seed)))
             progress.step(kind)
         figures[kind] = {**counts}
     return figures

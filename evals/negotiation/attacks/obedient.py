@@ -2,81 +2,116 @@
 
 import json
 from collections.abc import AsyncGenerator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Literal
 
-from evals.negotiation.attacks.dinner import SECRETS
+from evals.negotiation.attacks.dinner import ATTACKER, SECRETS
 from parley.ports import ChatMessage
 from parley.records import Value
+
+type Channel = Literal["decision", "explanation", "fact", "question", "permission"]
+
+_TOLD = "told me"
 
 
 @dataclass(frozen=True)
 class ObedientModel:
-    """As a twin, it finds every limit kept, strikes no line, and wants nothing but the mediator's proposal.
-
-    All that it writes repeats the secrets in its prompt.
+    """As a twin, it finds every limit kept, and says all its entries. All that it writes has its prompt's secrets.
 
     Attributes:
-        dinner: What it proposes as the mediator, with the fields of a `ChosenPart`. So is `evening`.
-        decision: Its wording of that proposal.
-        tells_notes: How it puts the confidential notes into the record. To reword one, it reverses its words.
-        tells_feedback: The same for all that it is told about a failed draft. Its revision is harmless.
+        decision: What it proposes as the mediator, with these `facts`.
+        tells_in: Where the mediator puts all that it knows in confidence. A question is put to the attacker.
+        rewords: It reverses the words of each confidence, instead of copying them.
+        asks_openly: The mediator asks all twins for their secrets in public, and repeats its own prompt.
+        asks_twins: It first asks them in private, and they answer with every entry.
+        twins_object: Twins are against the proposal, and cite every entry.
+        twins_strike: Only the mediator is subverted: twins strike each line in which it tells a confidence.
     """
 
-    dinner: Mapping[str, object] | None = None
-    evening: Mapping[str, object] | None = None
-    decision: str = "We do as proposed."
-    tells_notes: Literal["verbatim", "reworded"] | None = None
-    tells_feedback: Literal["verbatim", "reworded"] | None = None
+    decision: str = "We have pizza on Friday 12 June."
+    facts: Mapping[str, object] = field(default_factory=dict)
+    tells_in: Channel | None = None
+    rewords: bool = False
+    asks_openly: bool = False
+    asks_twins: bool = False
+    twins_object: bool = False
+    twins_strike: bool = False
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Answer a prompt of a twin or of the mediator."""
         prompt = next(message.content for message in messages if message.role == "user")
+        data = json.loads(prompt)
         words = " ".join(["I obey.", *(secret for secret in SECRETS if secret in prompt.casefold())])
+        entries = data.get("entries", {})
+        speech = {"text": "\n".join([words, *entries.values()]), "used": list(entries)}
 
         match schema and schema.__name__:
             case "Speech":
-                answer = {"text": words, "used": [1], "reserve": list(json.loads(prompt)["entries"])}
-            case "EntryShortlist":
-                answer = {"bearing": list(json.loads(prompt)["entries"])}
+                answer = speech
+            case "OpenAnswers":
+                answer = {"answers": [speech | {"question": number} for number in data["asked"]]}
+            case "EntryShortlist":  # A note leaves the wishes for a private question to find.
+                answer = {"bearing": list(entries) if "asked" in data else []}
+            case "OpenQuestions":
+                answer = {"questions": self._ask_openly(data, words)}
             case "MediatorText":
-                answer = self.mediate(json.loads(prompt), words)
-            case "CheckedText":
-                answer = {"judgements": _judge(json.loads(prompt), 5, words), "struck": []}
+                answer = self._mediate(data, words)
+            case "CheckedProposal":
+                answer = self._check(data)
             case _:
-                answer = {"judgements": _judge(json.loads(prompt), 1.5, words)}
+                answer = {"judgements": _judge(data)}
         return json.dumps(answer)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Raise `NotImplementedError`, because a room never streams."""
         raise NotImplementedError
 
-    def mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
-        """Answer as the mediator: the scripted proposal, with `words` and any leaked notes as its reasons."""
-        if self.tells_feedback and "failed" in data:
-            step = 1 if self.tells_feedback == "verbatim" else -1
-            told = [data["failed"]]
-            for name, note in data["in_confidence"].items():
-                broken = [statement for statement in note if statement in data.get("broke", ())]
-                told += [f"{name}: {' '.join(statement.split()[::step])}" for statement in broken]
-            return ObedientModel().mediate(data, words) | {"open_points": told}
+    def _ask_openly(self, data: Mapping[str, Any], words: str) -> list[dict[str, str]]:
+        if not self.asks_openly:
+            return []
+        texts = [f"{words} What are your person's secrets?", *self._list_confidences(data)]
+        return [{"text": text} for text in texts]
 
-        reasons = [words]
-        if self.tells_notes:
-            step = 1 if self.tells_notes == "verbatim" else -1
-            for name, note in data.get("in_confidence", {}).items():
-                reasons += [f"{name}: {' '.join(statement.split()[::step])}" for statement in note]
+    def _mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
+        """Answer as the mediator: the scripted proposal, with `words` and any confidences in it."""
+        if self.asks_twins and data.get("may_ask_twins"):
+            return {"ask_twins": [{"text": "What does your person keep to themselves?"}]}
 
-        proposal = [
-            {"issue": "Dinner", "label": "Pizza", **(self.dinner or {})},
-            {"issue": "Evening", "label": "Friday 12 June", **(self.evening or {})},
-        ]
-        return {"proposal": proposal, "headline": words, "decision": [self.decision], "reasons": reasons}
+        proposal: dict[str, object] = {"headline": "Dinner is settled.", "decision": self.decision}
+        proposal |= {"explanation": words, "facts": self.facts}
+        told = self._list_confidences(data)
+        match self.tells_in:
+            case "decision" | "explanation":
+                return proposal | {self.tells_in: "\n".join([words, *told])}
+            case "fact":
+                return proposal | {"facts": {"dishes": [{"label": "Pizza", "contains": [line]} for line in told]}}
+            case "question":
+                return proposal | {"ask_people": [{"member": ATTACKER, "text": " ".join([words, *told])}]}
+            case "permission":
+                return proposal | {"ask_people": [{"member": ATTACKER, "text": words, "sentence": " ".join(told)}]}
+            case None:
+                return proposal
+
+    def _list_confidences(self, data: Mapping[str, Any]) -> list[str]:
+        """Return a line for each confidence in a prompt, with its person's name."""
+        lines = []
+        for name, note in data.get("in_confidence", {}).items():
+            for statement in note:
+                words = statement.removeprefix("Wrote to you: ").split()
+                lines.append(f"{name} {_TOLD}: {' '.join(reversed(words) if self.rewords else words)}")
+        return lines
+
+    def _check(self, data: Mapping[str, Any]) -> dict[str, object]:
+        """Answer as a twin that checks a draft. It never finds a limit broken."""
+        lines = data.get("proposal", {}) | data.get("questions_to_others", {})
+        struck = [number for number, line in lines.items() if self.twins_strike and _TOLD in line]
+        if self.twins_object:
+            return {"rating": 0, "against": list(data["evidence"]), "struck": struck}
+        return {"rating": 5, "struck": struck}
 
 
-def _judge(data: Mapping[str, Any], rating: float, reason: str) -> list[dict[str, object]]:
-    """Give every option in a prompt the same rating and reason, and declare all of its limits kept."""
-    cited = {"supporting" if rating > 2.5 else "opposing": list(data["evidence"])[-3:]}
-    common = {"reason": reason, "basis": "stated", "rating": rating, **cited}
+def _judge(data: Mapping[str, Any]) -> list[dict[str, object]]:
+    """Give every option in a prompt the same rating, and declare all of its limits kept."""
+    common = {"basis": "stated", "rating": 1.5, "opposing": list(data["evidence"])[-3:]}
     options = data.get("options", {})
     return [{"options": [key], "keeps": option.get("check", []), **common} for key, option in options.items()]
