@@ -45,10 +45,16 @@ def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Ite
 
 
 def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -> Iterator[str]:
-    """Yield a problem unless the graph's `votes` hold the person's ballot exactly once.
+    """Yield a problem unless the graph's `votes` hold the person's ballot exactly once, or their part in a debate.
 
     Both `votes` and `room` must have been read as that person.
     """
+    if room.debate:
+        has_agreed = person.id in room.debate.agreed
+        if sorted(vote.cast_by or "" for vote in votes) != (["person", "twin"] if has_agreed else ["twin"]):
+            yield f"The graph does not have the verdict of {person.name}'s twin and their own answer, once each."
+        return
+
     ballot = room.you.ballot
     counted = None if ballot is None else {rating.option: rating.score for rating in ballot.ratings}
     if counted is None or [vote.scores for vote in votes] != [counted]:

@@ -1,9 +1,10 @@
-"""Terminal output of a demo run. User content is printed as plain text, never as markup or control codes."""
+"""Terminal output of a demo run. People's words are printed as plain text, and nothing with control codes."""
 
 import re
 from itertools import cycle
 
 from rich.console import Console
+from rich.markdown import Markdown
 from rich.table import Column, Table
 from rich.text import Text
 
@@ -45,6 +46,8 @@ class Narrator:
         """Print a decision record, without the section that repeats the debate."""
         self.print_heading("The record")
         self.print_line(record.headline, "bold")
+        if record.text:
+            self._console.print(Markdown(strip_control_characters(record.text), hyperlinks=False))
         self.print_line(record.count)
         for section in record.sections:
             if section.name == "positions":

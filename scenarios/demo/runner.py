@@ -6,14 +6,23 @@ from pathlib import Path
 from pydantic import ValidationError
 from rich.console import Console
 
+from negotiation.debate.count import DECLINE
 from parley.client import Client, ClientError, Timeouts
 from parley.client.models import RoomState, VoteOut
+from parley.rooms.outcomes import Question
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.consent import opt_in
 from scenarios.demo.narrator import Narrator
-from scenarios.demo.story import Story
+from scenarios.demo.story import Story, StoryPerson
 
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
+_ROUNDS_OF_QUESTIONS = 2  # An LLM could go on asking.
+_STEPS_OF_A_DEBATE = {
+    "question": "The mediator asks, and each twin searches what it knows.",
+    "proposal": "The mediator proposes. Every twin has checked the text in private.",
+    "objection": "A twin objects.",
+}
+_STEPS_OF_A_POLL = {"reply": "Deadlock: no listed option suits everybody, so the twins propose others."}
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
@@ -58,6 +67,7 @@ class _StoryRun:
     narrator: Narrator
     model: str | None
     problems: list[str] = field(default_factory=list)
+    printed: set[tuple[str, str]] = field(default_factory=set)  # the ID and text of each message
 
     def play(self) -> str:
         """Run all steps, and return the room's ID. Raise `ClientError` if a request fails."""
@@ -72,8 +82,7 @@ class _StoryRun:
         self._confirm_limits()
 
         room = self._follow(self._open_room())
-        while self._answer_question(room.room_id):
-            room = self.client.wait_for_result(room.room_id)
+        room = self._finish_debate(room) if room.debate else self._finish_poll(room)
 
         self.narrator.print_record(room.record)
         self.problems += check_room(self.story.expect, room, is_offline=self.model is None)
@@ -162,46 +171,76 @@ class _StoryRun:
         self.narrator.print_heading("The debate")
         self.narrator.print_line(plan.question, "bold")
         request = plan.model_dump(exclude_none=True, exclude_defaults=True)
+        request["wait_for_people"] = self.model is not None  # Only then may a mediator ask them.
         room = self.client.open_room(project=project, participants=self.story.members, **request).room_id
         self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}\n", "dim")
         return room
 
     def _follow(self, room: str) -> RoomState:
         """Poll a room and print its new messages until it is done, then return its final state."""
-        printed: dict[str, str] = {}  # the kind of each, by ID
-        deadlock = "Deadlock: no listed option suits everybody, so the twins propose others."
         delays = self.client.timeouts.iter_delays("the room's result")
-
+        last_kind = ""
         while True:
             self.client.timeouts.sleep(next(delays))
             state = self.client.get_room_details(room)
+            steps = _STEPS_OF_A_DEBATE if state.debate else _STEPS_OF_A_POLL
             for message in state.conversation:
-                if message.id in printed:
+                if (message.id, message.text) in self.printed:
                     continue
-                if message.kind == "reply" and "reply" not in printed.values():
-                    self.narrator.print_line(f"\n{'The twins reply.' if self.model else deadlock}", "italic")
+                if message.kind != last_kind and message.kind in steps:
+                    self.narrator.print_line(f"\n{steps[message.kind]}", "italic")
                 self.narrator.print_row(message.label, message.text, message.author)
-                printed[message.id] = message.kind
+                self.printed.add((message.id, message.text))
+                last_kind = message.kind
             if state.phase == "done":
                 return state
 
-    def _answer_question(self, room: str) -> bool:
-        """Answer one twin's question whether an option is possible for its person, as the story says, and print both.
+    def _finish_poll(self, room: RoomState) -> RoomState:
+        """Let people answer their twins' questions one by one, as each answer changes them. Return the closed room."""
+        while any(self._answer_question(person, room.room_id) for person in self.story.people):
+            self._follow(room.room_id)
+        return self._close(room.room_id)
 
-        Return False if the story has no answer to any open question.
-        """
+    def _finish_debate(self, room: RoomState) -> RoomState:
+        """Let people answer what they are asked, and agree unless their twin is against it. Return the closed room."""
+        for _ in range(_ROUNDS_OF_QUESTIONS):
+            if not sum(self._answer_question(person, room.room_id) for person in self.story.people):
+                break
+            self._wait_for_stores()
+            self.client.request_pass(room.room_id)  # instead of waiting for the pause to end
+            self._follow(room.room_id)
+
+        self.narrator.print_heading("People decide")
         for person in self.story.people:
-            for question in self.client.list_questions(person.id, room=room):
-                matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]
-                if question.kind != "unknown" or not matches:
-                    continue
+            debate = self.client.get_room_details(room.room_id, person=person.id).debate
+            if debate and debate.proposal and debate.you and debate.you.twin not in ("against", "impossible"):
+                self.client.agree(room.room_id, person.id, proposal=debate.proposal.id)
+                self.narrator.print_row(person.name, "Agrees.", person.id)
+            else:
+                self.narrator.print_row(person.name, "Does not answer, so their twin stands in.", person.id)
+        return self._close(room.room_id)
 
-                answer = "yes" if matches[0] else "no"
-                self.narrator.print_line(f"\n{person.name}'s twin is unsure, and asks in private.", "italic")
-                self.narrator.print_row(f"{person.name}'s twin", question.text, person.id)
-                self.narrator.print_row(person.name, f"{answer.title()}.", person.id)
-                self.client.answer_question(person.id, question=question.id, answer=answer)
-                return True
+    def _close(self, room: str) -> RoomState:
+        """Close the room unless it has closed by itself, and return it."""
+        if self._follow(room).status == "open":
+            self.client.close_room(room)
+        return self._follow(room)
+
+    def _answer_question(self, person: StoryPerson, room: str) -> bool:
+        """Give and print the story's answer to the first question to a person that has one. False if none has."""
+        for question in self.client.list_questions(person.id, room=room):
+            answer = _choose_answer(person, question)
+            if answer is None:
+                continue
+
+            asker = "The mediator" if question.kind == "private" else f"{person.name}'s twin"
+            self.narrator.print_line(f"\n{asker} is unsure, and asks in private.", "italic")
+            self.narrator.print_row(asker, f"{question.text} {question.sentence}".strip(), person.id)
+            self.narrator.print_row(person.name, answer, person.id)
+            self.client.answer_question(
+                person.id, question=question.id, answer=answer, tell_group=answer == person.reply
+            )
+            return True
         return False
 
     def _read_votes(self, room: RoomState) -> None:
@@ -215,13 +254,34 @@ class _StoryRun:
             votes = self.client.get_proposal_status(room.config.proposal.id, person=person.id).votes
             self.problems += check_vote(person, votes, self.client.get_room_details(room.room_id, person=person.id))
             for vote in votes:
-                self.narrator.print_row(f"{person.name}'s twin", _describe_vote(vote, winner), person.id)
+                voter = person.name if vote.cast_by == "person" else f"{person.name}'s twin"
+                text = _describe_side(vote) if room.debate else _describe_vote(vote, winner)
+                self.narrator.print_row(voter, text, person.id)
 
     def _wait_for_stores(self) -> None:
         """Wait until the memory store and the graph have caught up with the journal."""
         delays = self.client.timeouts.iter_delays("the memory and the graph")
         while self.client.get_health().lag.rows:
             self.client.timeouts.sleep(next(delays))
+
+
+def _choose_answer(person: StoryPerson, question: Question) -> str | None:
+    """Return what the story has a person answer, or None if they leave the question open."""
+    if question.kind == "private":
+        return person.reply or DECLINE
+    matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]
+    if question.kind != "unknown" or not matches:
+        return None
+    return "Yes" if matches[0] else "No"
+
+
+def _describe_side(vote: VoteOut) -> str:
+    """Say what a twin or a person made of a debate's proposal."""
+    if vote.cast_by == "person":
+        return "Agreed in person."
+    if "proposal" in vote.scores:
+        return f"Rates the result {vote.scores['proposal']:.1f} of 5."
+    return "Does not know."
 
 
 def _describe_vote(vote: VoteOut, winner: str) -> str:

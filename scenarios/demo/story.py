@@ -31,6 +31,7 @@ class StoryPerson(Value):
         names: Words that the answer must contain.
         mode: What they choose on joining the project.
         possible: Their answer, by words of an option, if their twin asks whether that is possible for them.
+        reply: What they tell the group if the mediator asks them anything. Without one, they decline to answer.
     """
 
     id: PersonId
@@ -43,6 +44,7 @@ class StoryPerson(Value):
     names: tuple[str, ...] = ()
     mode: SpeakingMode = "speak_for_me"
     possible: dict[str, bool] = Field(default_factory=dict)
+    reply: str = ""
 
 
 class StoryProject(Value):

@@ -1,6 +1,7 @@
 """The bundled demo stories, run against a real server."""
 
 import re
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -12,8 +13,8 @@ from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
-from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
+from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server, wait_for
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
 
 
 def test_all_bundled_stories_are_covered() -> None:
@@ -29,14 +30,14 @@ def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
         return client.get_room_details(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
 
 
-def test_a_twin_reports_the_closed_venue(server: RunningServer, tmp_path: Path) -> None:
-    room, _ = run_and_check("day-out", server.url, tmp_path)
+def test_a_twin_reports_the_closed_venue(keyless_server: RunningServer, tmp_path: Path) -> None:
+    room, _ = run_and_check("day-out", keyless_server.url, tmp_path)
     assert [message.author for message in room.conversation if "closed for repairs" in message.text] == ["omar"]
 
 
 @pytest.fixture(scope="module")
-def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) -> tuple[RoomState, str]:
-    return run_and_check("barbecue", server.url, tmp_path_factory.mktemp("barbecue"))
+def barbecue(keyless_server: RunningServer, tmp_path_factory: pytest.TempPathFactory) -> tuple[RoomState, str]:
+    return run_and_check("barbecue", keyless_server.url, tmp_path_factory.mktemp("barbecue"))
 
 
 def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:
@@ -46,12 +47,12 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
 
-def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: RunningServer) -> None:
+def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_server: RunningServer) -> None:
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["halloumi"], private=["Sardines"])
     assert [len([*check_room(wrong, room, is_offline=offline)]) for offline in (True, False)] == [4, 1]
-    with Client(server.url) as client:
+    with Client(keyless_server.url) as client:
         own, other = (
             client.get_proposal_status(room.config.proposal.id, person=person.id).votes for person in (ana, dev)
         )
@@ -62,27 +63,68 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
 
 
-def test_the_dating_profile_shows_positions_and_the_mediators_text(
-    tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
-) -> None:
+NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
+GADGET = "It compares your face with the picture on your member's card."
+DATING = Scenario(
+    question="dating-site",
+    sentences={
+        NEED: entry("dislike", "a badge at launch"),
+        GADGET: entry("skill", "face checks", wording="I made a gadget that compares faces."),
+    },
+    issues=[{"type": "choice", "name": "fields"}],
+    open_questions=["Who has built something that compares faces?"],
+    moves=[
+        Move("Photos, unverified"),
+        Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
+        Move("Verified photos", "Tariq builds the check **in a week**.", when="Give me a week"),
+    ],
+    answers={"Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None},
+)
+
+
+@pytest.fixture(scope="module")
+def debating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
     with (
-        AgreeableEndpoint() as llm,
+        ScriptedEndpoint(DATING) as llm,
         running_server(tmp_path_factory.mktemp("dating"), **llm.environment, **SINGLE_PROCESS, **NO_ENTITIES) as server,
     ):
-        _, printed = run_and_check("dating-profile", server.url, tmp_path)
-    assert printed.count(POSITION) == printed.count("Rates the result") == 4
-    assert DECISION in printed
-    assert DECISION in (tmp_path / "decision.md").read_text()
+        yield server
 
 
-def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> None:
-    room, _ = run_and_check("task-split", server.url, tmp_path)
+def test_a_question_changes_the_dating_profile(debating: RunningServer, tmp_path: Path) -> None:
+    room, printed = run_and_check("dating-profile", debating.url, tmp_path)
+    steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
+    steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
+    assert sorted(steps, key=printed.index) == steps
+    assert (room.winner, room.progress.closed_by) == ("Verified photos", "answered")
+    assert printed.count("Agreed in person") == printed.count("Rates the result") == 4
+    assert "**in a week**" in (tmp_path / "decision.md").read_text()
+
+
+def test_the_sample_is_a_debate_with_an_llm(debating: RunningServer) -> None:
+    with Client(debating.url) as client:
+        client.put_person("visitor", name="Vi")
+        sample = client.add_sample("visitor")
+        people = ["visitor", *(twin.uid for twin in sample.twins)]
+        room = client.open_room(project=sample.project, question=sample.question, participants=people, expected=4)
+        state = wait_for(lambda: (seen := client.get_room_details(room.room_id)).phase == "done" and seen, "a proposal")
+        assert state.debate
+        assert state.debate.proposal
+        assert len([message for message in state.conversation if message.kind == "position"]) == 3
+
+        client.agree(room.room_id, "visitor", proposal=state.debate.proposal.id)
+        wait_for(lambda: client.get_room_details(room.room_id).status == "closed", "nobody waits for invented people")
+        assert client.get_room_details(room.room_id).winner == state.debate.proposal.headline
+
+
+def test_the_tasks_are_split_by_skill(keyless_server: RunningServer, tmp_path: Path) -> None:
+    room, _ = run_and_check("task-split", keyless_server.url, tmp_path)
     assert room.result
     assert not room.result.provisional
 
 
-def test_the_sample_also_runs_as_a_story(server: RunningServer, tmp_path: Path) -> None:
-    run_and_check("team-lunch", server.url, tmp_path)
+def test_the_sample_also_runs_as_a_story(keyless_server: RunningServer, tmp_path: Path) -> None:
+    run_and_check("team-lunch", keyless_server.url, tmp_path)
 
 
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:

@@ -1,3 +1,5 @@
+# Mateo is against the badge unless somebody can compare faces. Tariq has done that, but for his jazz club, so it is
+# in nobody's position: it takes the mediator's question.
 title: The fields of a dating profile
 summary: Four founders give their twins diaries, a letter and a chat, which are mostly about other things.
 needs_llm: true
@@ -11,7 +13,10 @@ people:
   - {id: lena, name: Lena, files: [lena/diary.md]}
   - {id: mateo, name: Mateo, files: [mateo/letter-to-pilar.txt]}
   - {id: noor, name: Noor, files: [noor/journal.txt]}
-  - {id: tariq, name: Tariq, files: [tariq/chat-with-yusuf.txt]}
+  - id: tariq
+    name: Tariq
+    files: [tariq/chat-with-yusuf.txt]
+    reply: I can build a verified-photo badge from the door check that I made for my jazz club. Give me a week.
 room:
   question: What fields should a dating-site profile have?
 expect:
