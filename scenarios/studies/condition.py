@@ -105,6 +105,8 @@ class StudyCondition(Value):
         if not isinstance(fields.get("rule"), str | None):
             raise ValueError("a rule takes no parameters: give its name or import path")
 
+        if fields.get("mode") == "debate":
+            raise ValueError("a study holds only polls, whose winner it can score. For a debate, use `parley.decide`")
         if self.liar not in (None, *LIES):
             raise ValueError(f"liar must be one of {', '.join(LIES)}")
         if self.says and not has_profiles:

@@ -86,7 +86,7 @@ def test_the_tests_that_the_requirements_name_exist() -> None:
 
 
 def test_the_study_that_the_docs_show_is_the_one_that_they_run() -> None:
-    study = (REPOSITORY / "examples/studies/deliberation.yaml").read_text()
+    study = (REPOSITORY / "examples/studies/rules.yaml").read_text()
     assert study in (REPOSITORY / "docs/how-to/run-a-study.md").read_text()
 
 

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from evals.local_endpoint import find_schema_name
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmUnusable
 from parley.llm import answers
@@ -20,17 +19,14 @@ STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, baseline={"llm
 
 
 def answer(request: Request) -> ChatReply:
-    schema = find_schema_name(request.body)
     data = json.loads(request.body["messages"][-1]["content"])
-    if schema == "Speech":
-        return ChatReply({"text": "I have a view.", "used": [1]})
     options = data.get("options", {})
     cited = list(data.get("evidence", {}))[:1]
     judgements = [
         make_judgement(int(number), supporting=cited, basis="stated", rating=4, keeps=option.get("check", []))
         for number, option in options.items()
     ]
-    return ChatReply({"judgements": judgements, "struck": []})
+    return ChatReply({"judgements": judgements})
 
 
 def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -42,7 +38,7 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
         endpoint.requests = []
         first = run_study(STUDY, tmp_path / "first")
         assert {request.body["model"] for request in endpoint.requests} == {"scripted"}
-        assert set(first.transcripts["kind"].to_pylist()) == {"position", "reply", "decision"}
+        assert 4 in first.ballots["score"].to_pylist()
     with ModelEndpoint([]) as endpoint:
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         again = run_study(STUDY, tmp_path / "again", cache=tmp_path / "first" / "responses")

@@ -95,9 +95,14 @@ def test_a_rule_plugin_chooses_the_winner() -> None:
     assert found.summary["worst"]["mean"] < found.summary["baseline"]["mean"]
 
 
-def test_without_an_llm_the_twins_of_the_example_post_their_statements() -> None:
-    found = run_study(read_study(EXAMPLES / "deliberation.yaml").model_copy(update={"rooms": 4, "sweep": {}}), "out")
+def test_without_an_llm_the_twins_post_their_statements() -> None:
+    found = run_study(make_study(rooms=4, population={"kind": "tasks", "family": "unlisted"}), "out")
     assert set(found.transcripts["kind"].to_pylist()) == {"position", "reply"}
+
+
+def test_a_debate_is_refused_rather_than_held_as_a_poll() -> None:
+    with pytest.raises(ValueError, match="only polls"):
+        run_study(make_study(what_if={"debate": {"mode": "debate"}}), "out")
 
 
 async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(tmp_path: Path) -> None:
