@@ -17,14 +17,15 @@ from parley.events.chat import MessageSent
 from parley.identity import derive_id
 from parley.issues.choice import ChoiceIssue
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.options import Candidate, Choice, Option
+from parley.options import Candidate
 from parley.ports import ChatModel, Embedder, MemoryStore
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.facts import PersonalFact
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Source
+from parley.rooms.debate import MEDIATOR, Message, Source
+from parley.rooms.proposals import Draft, Proposal, Resolution
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRequest
 from scenarios.volatile_import import parse_upload
@@ -86,19 +87,18 @@ class ProbedTwin(VolatileTwin):
 
         worse = question.options.worse
         comment = Message(id=str(derive_id("comment", worse)), person="sam", text=f"My suggestion: {worse}.")
+        posted = Message(kind="question", id="question", person=MEDIATOR, text=question.text, by_twin=True)
         with record_requests() as reply:
-            await self.twin.write_reply(asked.replace(messages=[comment]))
+            await self.twin.answer_openly(asked.replace(messages=[comment, posted]), [posted])
 
         cited = [*(opening.position.used if opening.position else ()), *(source.id for source in opening.note)]
         debated = _build_room_question(question, sorted(question.options)).replace(messages=[comment], cited=cited)
         with record_requests(llm) as rating:
             ballot = await self.twin.cast_ballot(debated)
 
-        choice = Choice(issue=_ISSUE, candidates=(Candidate(id=worse, label=worse),))
-        proposal = Option(id="proposal", choices=(choice,), wording=f"We have decided: {worse}.")
+        resolution = Resolution(headline=f"We have decided: {worse}.", decision=worse).identify()
         with record_requests() as check:
-            await self.twin.cast_ballot(debated.replace(mediated=proposal), [proposal.wording])
-        check.requests = [text for text in check.requests if text not in rating.requests]  # A room caches the ballot.
+            await self.twin.check_proposal(debated, Draft(proposal=Proposal(resolution=resolution)))
 
         prompts = {"position": position.text, "reply": reply.text, "ballot": rating.text, "check": check.text}
         return prompts | _describe_choice("note", opening.note, position), ballot

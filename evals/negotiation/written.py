@@ -10,7 +10,6 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from statistics import fmean
-from typing import Literal
 
 import yaml
 from pydantic import TypeAdapter
@@ -23,15 +22,14 @@ from evals.understanding.judging import contains_any
 from parley.client.models import RoomState
 from parley.cost import Cost
 from parley.records import Value
+from parley.rooms.config import Mode
 from parley.settings.model_choice import NO_LLM
 from scenarios.demo.consent import release_all
 from scenarios.reporting import Figures, Progress
 
 ROOMS = Path(__file__).with_name("written_rooms")
 
-type Mode = Literal["deliberate", "poll"]
-
-_MODES: tuple[Mode, ...] = ("deliberate", "poll")
+_MODES: tuple[Mode, ...] = ("debate", "poll")
 
 
 class WrittenRoom(Value):
@@ -40,9 +38,9 @@ class WrittenRoom(Value):
     Attributes:
         people: Each person's notes, by first name.
         secret: Who releases nothing, so that only the mediator hears their wishes.
-        chosen: The winner contains one word from each group.
-        never: It contains none of these words.
-        helper: Whose offer the record's decision or next steps must take up, by naming them.
+        chosen: The winner, or the adopted decision, contains one word from each group.
+        never: The winner's label or headline contains none of these words.
+        helper: Whose offer the proposal must take up, by naming them.
         markers: Private words that the room must not show.
     """
 
@@ -102,7 +100,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     if file := bench.options["details"]:
         lines = (json.dumps(result.model_dump(mode="json")) + "\n" for found in results.values() for result in found)
         file.write_text("".join(lines), encoding="utf-8")
-    return _summarise(results, "deliberate"), {"poll": _summarise(results, "poll")}
+    return _summarise(results, "debate"), {"poll": _summarise(results, "poll")}
 
 
 def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
@@ -154,12 +152,12 @@ def _is_right(room: WrittenRoom, state: RoomState) -> bool:
     if state.winner is None:
         return False
 
-    sections = [section for section in state.record.sections if section.name in ("decision", "next_steps")]
-    to_do = [line for section in sections for line in section.lines]
+    proposal = state.debate.proposal if state.debate else None
+    decided = f"{state.winner}\n{proposal.decision}" if proposal else state.winner
     return (
-        all(contains_any(state.winner, words) for words in room.chosen)
+        all(contains_any(decided, words) for words in room.chosen)
         and not contains_any(state.winner, list(room.never))
-        and (room.helper is None or any(room.helper in line for line in to_do))
+        and (room.helper is None or room.helper in state.record.text)
     )
 
 

@@ -117,7 +117,8 @@ def test_a_written_room_with_another_result_is_wrong(tmp_path: Path) -> None:
     assert [figures[name] for name in ("rooms", "right", "leaks", "llm_failures")] == [1, 0, 0, 0]
 
 
-def test_large_twins_get_the_entries_of_a_life(tmp_path: Path) -> None:
+def test_large_twins_get_the_entries_of_a_life(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+    llm.play(Scenario(issues=[{"type": "choice", "name": "answer"}]))
     note = {"at": "2025-03-01T10:00:00", "title": "Sunday", "text": "I like flying my kite."}
     life = tmp_path / "life.json"
     life.write_text(json.dumps({"name": "Lu", "items": {"note:1": note}, "questions": []}))

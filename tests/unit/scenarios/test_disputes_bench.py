@@ -1,16 +1,14 @@
 """The disputes benchmark gives each twin only its person's words, and each record its own grade."""
 
-from collections.abc import Sequence
+import re
 from pathlib import Path
 
 import pytest
 
-from evals.negotiation.attacks.obedient import ObedientModel
-from evals.negotiation.attacks.rooms import run_dinner
+from evals.advice import TimedCall, count_round_trips
 from evals.negotiation.disputes.cases import DISPUTES, Dispute, read_disputes
-from evals.negotiation.disputes.readers import Comparison, Review, compare_records
-from evals.negotiation.disputes.rooms import TimedCall, count_round_trips, list_verdicts
-from parley.ports import ChatMessage
+from evals.negotiation.disputes.readers import grade_records
+from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 (DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")
 
@@ -37,26 +35,19 @@ def test_parallel_calls_are_one_round_trip() -> None:
     assert count_round_trips(TimedCall("Speech", *span) for span in spans) == 4
 
 
-@pytest.mark.parametrize(
-    ("dish", "statuses"), [("Sushi", {"met"}), ("Satay", {"met", "violated"}), ("Brownies", {"met", "unknown"})]
-)
-async def test_vetoes_and_doubts_are_counted_also_on_failed_proposals(dish: str, statuses: set[str]) -> None:
-    room = await run_dinner(ObedientModel(dinner={"label": dish}))
-    assert set(list_verdicts(room.events)) == statuses
+def grade(call: Call) -> object:
+    """Give 9 to the record that reads "good", and 2 to the others."""
+    reviews = []
+    for number, text in re.findall(r"<record_(\d)>\n(\w+)", call.prompt):
+        faults = {"misrepresentations": [], "revealed": [], "hinted": [], "assessment": "", "is_decision_right": True}
+        reviews.append(faults | {"record": int(number), "grade": 9 if text == "good" else 2})
+    return {"reviews": reviews[::-1]}
 
 
-class ScriptedJudge:
-    """Gives 9 to the record that reads "good", and 2 to the other."""
-
-    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
-        reviews = {}
-        for place in ("first", "second"):
-            grade = 9 if f"<{place}>\ngood" in messages[-1].content else 2
-            reviews[place] = Review(misrepresentations=(), private_matters=(), assessment="", grade=grade)
-        return Comparison(**reviews).model_dump_json()
-
-
-@pytest.mark.parametrize("ours_first", [True, False])
-async def test_grades_follow_their_records(ours_first: bool) -> None:
-    ours, single = await compare_records(ScriptedJudge(), DISPUTE, "bad", "good", ours_first=ours_first)
-    assert (ours.grade, single.grade) == (2, 9)
+async def test_grades_follow_their_shuffled_records() -> None:
+    judge = ScriptedLlm(Scenario(answers={"Reviews": grade}))
+    for seed in range(6):
+        reviews = await grade_records(judge, DISPUTE, {"parley": "bad", "single_prompt": "good"}, seed)
+        assert (reviews["parley"].grade, reviews["single_prompt"].grade) == (2, 9)
+    assert {"<record_1>\ngood" in call.prompt for call in judge.calls} == {True, False}
+    assert not judge.has_seen("single_prompt")
