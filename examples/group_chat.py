@@ -1,9 +1,9 @@
-"""Three twins answer a planner in an AutoGen group chat, and then vote on its plan. It needs no server.
+"""Three twins answer a planner in an AutoGen group chat, and then check its plan. It needs no server.
 
     export OPENAI_API_KEY=...    # or OPENAI_BASE_URL and PARLEY_MODEL__NAME, for a local model
     python examples/group_chat.py
 
-The people are invented. In the chat, a twin says only what the group may hear. Its private limits count in the vote.
+The people are invented. In the chat, a twin says only what the group may hear. Its private limits count in the check.
 """
 
 import asyncio
@@ -15,7 +15,7 @@ from autogen_agentchat.ui import Console
 from autogen_core.models import ChatCompletionClient, ModelInfo
 from autogen_ext.models.openai import OpenAIChatCompletionClient
 
-from parley import Twin, decide
+from parley import Room, Twin
 from parley.settings import load_settings
 
 NOTES = {
@@ -59,13 +59,15 @@ async def draft_plan(model: ChatCompletionClient, twins: list[Twin]) -> str:
 
 
 def main() -> None:
-    """Make the twins, let the planner draft a plan with them, and put it to their vote."""
+    """Make the twins, let the planner draft a plan with them, and have them check it."""
     model = connect_model()
     twins = [Twin(name, note) for name, note in NOTES.items()]
     plan = asyncio.run(draft_plan(model, twins))
 
-    decision = decide(f"Shall we follow this plan? {plan}", twins)
-    print(f"\n{decision.record}")
+    room = Room("Our day out", twins, plan=plan)
+    for line in room.decision.impossible:
+        print(f"\nAgainst a limit ({line.kind}): {line.text}")
+    print(f"\n{room.close()}")
 
 
 if __name__ == "__main__":

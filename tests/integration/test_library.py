@@ -25,7 +25,8 @@ from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 from tests.fakes.filtering import GREETING, REFUSED, FilteringEndpoint
-from tests.fakes.library_model import write_scripted_answer
+from tests.fakes.scripted import Move, Scenario, ScriptedLlm
+from tests.fakes.scripted.model import read_call
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"
@@ -68,10 +69,22 @@ def test_the_examples_of_the_page_print_what_their_comments_say(
 ) -> None:
     monkeypatch.setenv("PARLEY_ENV_FILE", "")
     monkeypatch.chdir(tmp_path)
-    code = "\n".join(list_blocks("python"))
+    code = "\n".join(block for block in list_blocks("python") if "# With an LLM" not in block)
     checked, checks = re.subn(r"print\((.*)\)  # (\w+).*", r"assert str(\1) == '\2'", code)
     assert checks
     exec(checked, {})
+
+
+def test_the_examples_that_need_an_llm_run_with_a_scripted_one(monkeypatch: pytest.MonkeyPatch) -> None:
+    first, *others = list_blocks("python")
+    blocks = [block for block in others if "# With an LLM" in block]
+    assert blocks
+    model = ScriptedLlm(Scenario(moves=[Move(ask_people={"Ana": "Could you drive?"})]))
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    monkeypatch.setenv("OPENAI_API_KEY", "none")
+    monkeypatch.setattr("scenarios.library.runtime._load_provider", lambda _: model)
+    exec("\n".join([first, "from parley import Room", *blocks]), {"input": lambda _: "Gladly."})
+    assert model.has_seen("Gladly.")
 
 
 def run_notebook() -> nbformat.NotebookNode:
@@ -125,7 +138,8 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedE
     assert (str(answer), [evidence.source_file for evidence in answer.evidence]) == ("Something simple.", ["diary.md"])
 
     decision = decide("How do we celebrate?", [ana, ben], context="We share a flat.")
-    assert sorted(decision.debate.splitlines()) == [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}"]
+    said = [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}", "The mediator: The middle way"]
+    assert sorted(decision.debate.splitlines()) == said
     assert decision.winner == "The middle way"
     assert DECISION in decision.record
     public = llm.join_prompts("Speech", "MediatorText")
@@ -198,9 +212,8 @@ class GroupChatEndpoint(ScriptedEndpoint):
     @override
     def answer(self, request: Mapping[str, Any]) -> str:
         messages = request["messages"]
-        if schema := find_schema_name(request):
-            prompt = next(message["content"] for message in messages if message["role"] == "user")
-            return json.dumps(write_scripted_answer(schema, prompt))
+        if find_schema_name(request):
+            return ScriptedLlm().write(read_call(request))
         return f"[scripted] Message {1 + sum(message['role'] == 'assistant' for message in messages)}."
 
 
@@ -219,12 +232,12 @@ def test_three_twins_answer_the_planner_of_the_example(
         runpy.run_path(example, run_name="__main__")
 
     printed = capsys.readouterr().out
-    speakers = re.findall(r"\((\w+)\) -+\n\[scripted]", printed)
+    speakers = re.findall(r"\((\w+)\) -+\n(?:\[scripted]|I (?:love|like|dislike))", printed)
     assert speakers == ["planner", "Ana", "Ben", "Zoe"] * 2 + ["planner"]
     assert "I like street food." in llm.join_prompts(None)
     assert "Message 2." in llm.join_prompts("Speech")
-    assert "Message 3." in llm.join_prompts("QuestionOutput")
-    assert DECISION in printed
+    assert "Message 3." in llm.join_prompts("CheckedProposal")
+    assert "AI twins stood in for all 3" in printed
     assert not re.search("peanut|boats", llm.join_prompts(None, "Speech"))
 
 

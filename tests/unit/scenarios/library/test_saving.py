@@ -11,7 +11,7 @@ import pytest
 from parley import Twin, decide
 from parley.errors import LlmError
 from scenarios.demo.story import CATALOGUE
-from tests.fakes.library_model import PhraseModel, join_texts
+from tests.fakes.scripted import ScriptedLlm
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*did not understand all")
 
@@ -78,31 +78,31 @@ def test_a_loaded_twin_keeps_what_was_undone_and_does_not_relearn_what_was_not(f
     assert {entry.quote for entry in loaded.profile.current} == {"I love chess.", "I love rowing."}
 
 
-def test_a_loaded_twin_extracts_and_consolidates_nothing(llm: PhraseModel, file: Path) -> None:
+def test_a_loaded_twin_extracts_and_consolidates_nothing(llm: ScriptedLlm, file: Path) -> None:
     Twin("Ana", DIARY).save(file)
     assert llm.list_prompts("Consolidation")
-    llm.requests.clear()
+    llm.calls.clear()
 
     ana = Twin.load(file)
     ana.learn()
-    assert llm.requests == []
+    assert llm.calls == []
     assert "Ana's twin" in decide("What shall we do?", [ana]).debate
     assert not llm.list_prompts("ExtractionResponse")
     assert not llm.list_prompts("Consolidation")
 
 
-def test_an_edited_file_is_read_only_where_it_changed(llm: PhraseModel, file: Path, tmp_path: Path) -> None:
+def test_an_edited_file_is_read_only_where_it_changed(llm: ScriptedLlm, file: Path, tmp_path: Path) -> None:
     diary = tmp_path / "diary.md"
     diary.write_text(DIARY)
     Twin("Ana", diary).save(file)
-    llm.requests.clear()
+    llm.calls.clear()
 
     diary.write_text(DIARY.replace("I love jazz.", "I love jazz. I love sailing."))
     ana = Twin.load(file)
     ana.learn(diary)
 
-    (prompt,) = llm.list_prompts("ExtractionResponse")
-    assert [hobby for hobby in HOBBIES if hobby in join_texts(prompt)] == ["baking", "jazz", "hiking"]
+    (call,) = [call for call in llm.calls if call.schema == "ExtractionResponse"]
+    assert [hobby for hobby in HOBBIES if hobby in call.texts] == ["baking", "jazz", "hiking"]
     assert sorted(entry.quote for entry in ana.profile.current) == sorted([*DIARY.split("\n\n"), "I love sailing."])
 
 
@@ -142,7 +142,7 @@ def test_a_bad_file_is_explained_without_its_text(file: Path, damage: Callable[[
 
 
 @pytest.mark.parametrize("is_confirmed", [False, True])
-def test_a_passage_stays_set_aside_until_a_retry_reads_it(llm: PhraseModel, file: Path, is_confirmed: bool) -> None:
+def test_a_passage_stays_set_aside_until_a_retry_reads_it(llm: ScriptedLlm, file: Path, is_confirmed: bool) -> None:
     llm.refused = "the assault"
     with pytest.warns(UserWarning, match="retry_set_aside"):
         ana = Twin("Ana", f"I love chess. {REFUSED}", "I love rowing.")
@@ -156,14 +156,14 @@ def test_a_passage_stays_set_aside_until_a_retry_reads_it(llm: PhraseModel, file
     assert ana.retry_set_aside() == [REFUSED]
 
     llm.refused = None
-    llm.requests.clear()
+    llm.calls.clear()
     assert ana.retry_set_aside() == []
     assert sorted(entry.quote for entry in ana.profile.entries) == ["I love chess.", REFUSED, "I love rowing."]
     assert not ana.profile.has_unread
     assert "rowing" not in str(llm.list_prompts("ExtractionResponse"))
 
 
-def test_a_retry_reads_a_refused_message(llm: PhraseModel) -> None:
+def test_a_retry_reads_a_refused_message(llm: ScriptedLlm) -> None:
     llm.refused = "the assault"
     ana = Twin("Ana")
     with pytest.raises(LlmError):

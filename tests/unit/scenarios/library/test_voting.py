@@ -9,8 +9,7 @@ import pytest
 
 from parley import Room, Twin, decide
 from parley.errors import LlmError
-from tests.fakes.agreeable import DECISION
-from tests.fakes.library_model import PhraseModel
+from tests.fakes.scripted import ScriptedLlm
 
 DINNER = "Dinner: satay or pizza?"
 GAMES = ["chess", "poker"]
@@ -139,29 +138,29 @@ def test_a_closed_room_books_its_time(ana: Twin, ben: Twin) -> None:
 
 
 def test_with_an_llm_an_agreement_costs_nothing_and_later_advice_reads_it(
-    llm: PhraseModel, room: Room, ana: Twin
+    llm: ScriptedLlm, room: Room, ana: Twin
 ) -> None:
-    llm.requests.clear()
+    llm.calls.clear()
     room.agree(ana)
     assert room.is_open
-    assert llm.requests == []
+    assert llm.calls == []
 
     room.close()
     advice = ana.recommend("What now?", ["bridge", "go"])
-    assert DECISION in llm.list_prompts("Judgements")[-1]
+    assert "We go with this" in llm.list_prompts("Judgements")[-1]
 
     advice.choose("go", why="I love quiet games.")
     assert "I love quiet games." in str(ana)
 
 
 @pytest.mark.parametrize("schema", ["ExtractionResponse", "MediatorText"])
-def test_a_comment_can_be_repeated_after_an_outage(llm: PhraseModel, room: Room, ana: Twin, schema: str) -> None:
+def test_a_comment_can_be_repeated_after_an_outage(llm: ScriptedLlm, room: Room, ana: Twin, schema: str) -> None:
     llm.unavailable_for = {schema}
     with pytest.raises(LlmError):
         room.comment(ana, "I love ramen.")
 
     llm.unavailable_for = set()
-    llm.requests.clear()
+    llm.calls.clear()
     room.comment(ana, "I love ramen.")
     assert room.decision.debate.count("I love ramen.") == 1
     assert "I love ramen." in llm.list_prompts("MediatorText")[-1]
