@@ -19,7 +19,7 @@ from parley.events import JournalEvent
 from parley.events.base import is_event_id
 from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
-from parley.events.room import BallotCounted, ResultReached, RoomOpened, Submitted
+from parley.events.room import BallotCounted, ResultReached, RoomOpened, Submitted, VerdictGiven
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import NewEvent, StoredEvent, select
@@ -37,7 +37,7 @@ _UNPROJECTED = (
     SentencesWithheld,
     QuestionRaised,
 )
-_ProjectedRoomEvent = RoomOpened | BallotCounted | ResultReached | Submitted
+_ProjectedRoomEvent = RoomOpened | BallotCounted | VerdictGiven | ResultReached | Submitted
 PROJECTED_KINDS: frozenset[str] = frozenset(
     kind.get_kind() for kind in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if kind not in _UNPROJECTED
 )

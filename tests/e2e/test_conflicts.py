@@ -10,7 +10,7 @@ from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
-QUESTION = "Dinner on Friday at 7pm: pizza, sushi or the steakhouse?"
+QUESTION = "Dinner on Friday at 7pm: pizza or sushi?"
 
 
 @pytest.fixture(scope="module")

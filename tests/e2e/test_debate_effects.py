@@ -28,7 +28,9 @@ class Cooks(Choir):
         return self[name].ask(self.uid(name), text)
 
     def use(self, name: str, tool: str, **arguments: str) -> dict[str, Any]:
-        return self[name].ask(self.uid(name), "Please.", tool={"name": tool, "arguments": arguments})
+        """Run a chat's tool, and return the answer with the `text` of its receipts."""
+        answer = self[name].ask(self.uid(name), "Please.", tool={"name": tool, "arguments": arguments})
+        return answer | {"text": " ".join(receipt["text"] for receipt in answer["receipts"])}
 
     def wait_for_jobs(self) -> None:
         operator = ApiClient.at(self.server.url)
@@ -78,11 +80,11 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_g
     assert HEADLINE in cooks.read_notice("ben", "decided")
     assert "proposed" not in cooks.list_inbox("ben")
     assert "Due: Buy onions" in ben.api.get_room_calendar(room)
-    assert "not free" in cooks.use("ben", "check_calendar", first_day="2026-06-16", last_day="2026-06-16")["answer"]
+    assert "not free" in cooks.use("ben", "check_calendar", first_day="2026-06-16", last_day="2026-06-16")["text"]
     ben.wait_for_projections()
     [decision] = ben.api.list_decisions(cooks.id, q="quokka kitchen")
     assert (decision.result, decision.wording) == (HEADLINE, f"{HEADLINE}\n\n{STEW.decision}")
-    assert "quokka kitchen" in cooks.use("ben", "search_decisions", query="kitchen")["answer"]
+    assert "quokka kitchen" in cooks.use("ben", "search_decisions", query="kitchen")["text"]
     votes = ben.api.get_proposal_status(cooks.read(room)["config"]["proposal"]["id"]).votes
     assert [(vote.cast_by, vote.choice) for vote in votes] == [("person", "for"), ("twin", "for")]
     graph = str(stores.facts(cooks.server, f"project-{cooks.id}"))
@@ -98,7 +100,7 @@ def test_a_twin_that_turns_against_a_proposal_says_why_and_offers_a_comment(cook
     cooks.say("ben", "I hate stew.")
     wait_for(lambda: cooks.view("ben", room)["you"]["twin"] == "against", "the twin checks again")
 
-    told = cooks.use("ben", "explain_decision", room=room)["answer"]
+    told = cooks.use("ben", "explain_decision", room=room)["text"]
     assert "quokka kitchen" in told
     assert "I would object to the proposal. Against it: Hates stew" in told
     offered = cooks.use("ben", "offer_comment", room=room, text="No zqxoffered stew, please.")["group_question"]

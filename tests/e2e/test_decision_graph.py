@@ -1,10 +1,17 @@
-"""Votes, read back from the graph as of different times."""
+"""A poll's votes, read back from the graph as of different times."""
 
 from typing import Any
+
+import pytest
 
 from tests.e2e.server import ApiClient, find_time
 
 FILES = {name: {"food.md": "I love sushi. I dislike burgers."} for name in ("ana", "ben", "cy")}
+
+
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
 
 
 def test_a_vote_is_recorded_once_and_only_its_person_reads_it(client: ApiClient) -> None:

@@ -1,10 +1,22 @@
 """The decision log over HTTP, with real twins in offline mode."""
 
+import pytest
+
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import events, facts
 
 DINNER = "Dinner: pizza or sushi?"
 LUNCH = "Lunch: sushi or pizza?"
+
+
+@pytest.fixture(scope="module")
+def client(keyless_client: ApiClient) -> ApiClient:
+    return keyless_client
+
+
+@pytest.fixture(scope="module")
+def server(keyless_server: RunningServer) -> RunningServer:
+    return keyless_server
 
 
 def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, client: ApiClient) -> None:

@@ -13,6 +13,11 @@ def client(keyless_client: ApiClient) -> ApiClient:
     return keyless_client
 
 
+@pytest.fixture(scope="module")
+def server(keyless_server: RunningServer) -> RunningServer:
+    return keyless_server
+
+
 def list_kinds(client: ApiClient, person: str) -> list[str]:
     return [question.kind for question in client.api.list_questions(person)]
 
@@ -39,10 +44,12 @@ def test_entries_that_are_kept_back_do_not_return_in_the_next_room(client: ApiCl
 
 
 def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -> None:
-    ana, _ = people = client.create_group("gym", {"ana": {}, "ben": {}})
+    ana, ben = people = client.create_group("gym", {"ana": {}, "ben": {}})
     event = "UID:1\nSTATUS:TENTATIVE\nSUMMARY:Gym\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"
     client.upload(ana, {"a.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\n{event}\nEND:VEVENT\nEND:VCALENDAR\n"})
     room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people, wait_for_people=True)["room_id"]
+    client.api.cast_vote(room, ben, option="yes")
+    client.api.wait_for_room(room)
     [listed] = client.api.list_questions(ana, room=room)
     assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
     [shown] = client.api.get_room_details(room, person=ana).result.questions

@@ -38,7 +38,7 @@ from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ASK_TWINS, PROPOSE, READ_FACTS, ANSWER)
+TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, PROPOSE, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -51,6 +51,8 @@ _ANSWERS = {
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
     "OpenAnswers": {"answers": [{"question": 1, "text": "I would like sushi.", "used": [1]}]},
+    "OpenQuestions": {"questions": [{"text": "Who likes sushi?"}]},
+    "WrittenFacts": {"dishes": [{"label": "Sushi", "contains": ["fish"]}]},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "ToldOutcome": {"reply": "I have forgotten it."},
@@ -97,6 +99,8 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
+        ASK_TWINS: (proposal.replace(question=f"Dinner?{aside}"),),
+        READ_FACTS: (proposal, f"We have sushi.{aside}", now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
     }
     return {
