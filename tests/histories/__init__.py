@@ -1,1 +1,1 @@
-"""A Hypothesis state machine that plays whole histories of a room. `python -m tests.histories --help` runs many."""
+"""Hypothesis state machines that play whole histories of a room. `python -m tests.histories --help` runs many."""

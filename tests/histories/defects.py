@@ -5,7 +5,6 @@ from typing import Any
 from unittest.mock import patch
 
 from negotiation.people.consent import IssueDiff
-from parley.options import Option
 
 
 def _forget_vetoes_of_absent_twins() -> AbstractContextManager[Any]:
@@ -18,13 +17,7 @@ def _forget_vetoes_with_their_options() -> AbstractContextManager[Any]:
     return patch.object(IssueDiff, "list_heirs", lambda *_: [])
 
 
-def _agree_to_anything() -> AbstractContextManager[Any]:
-    """Plant a defect: an agreement holds for whatever leads later."""
-    return patch.object(Option, "is_same_result", lambda *_: True)
-
-
 DEFECTS = {
-    "agreement-moves-on": _agree_to_anything,
     "absence-lifts-veto": _forget_vetoes_of_absent_twins,
     "adding-again-lifts-veto": _forget_vetoes_with_their_options,
 }

@@ -1,4 +1,4 @@
-"""What the people of a room have said and done, and what follows from it. It imports nothing from Parley."""
+"""What the people of a poll have said and done, and what follows from it. It imports nothing from Parley."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -36,16 +36,8 @@ class Item(NamedTuple):
         return isinstance(self.hazard, datetime)
 
 
-class Lead(NamedTuple):
-    """What leads: an item of each issue, and the ID of the mediator's proposal if it is one."""
-
-    items: frozenset[Item]
-    proposal: str | None
-
-    @property
-    def rows(self) -> set[Item | str]:
-        """What stands for it on a ballot."""
-        return {self.proposal} if self.proposal else set(self.items)
+type Lead = frozenset[Item]
+"""What leads: an item of each issue."""
 
 
 @dataclass
@@ -62,9 +54,7 @@ class Person:
         confirmed: Those of them that they accepted in answer to a question, which outlasts their vote.
         suspected: The items that their twin's last ballot could not clear.
         feared: The items to which they said no, and which their twin suspected then or since.
-        proposals: Whether they called each of the mediator's proposals possible, by its ID.
-        agreed: What they have agreed to since their last vote.
-        shown: The items and proposals on the ballots that they sent or accepted. None before the first.
+        shown: The items on the ballots that they sent or accepted. None before the first.
         has_delegated: They leave it to their twin.
     """
 
@@ -77,22 +67,17 @@ class Person:
     confirmed: set[Hazard] = field(default_factory=set)
     suspected: set[Item] = field(default_factory=set)
     feared: set[Item] = field(default_factory=set)
-    proposals: dict[str, bool] = field(default_factory=dict)
-    agreed: set[Lead] = field(default_factory=set)
-    shown: set[Item | str] | None = None
+    shown: set[Item] | None = None
     has_delegated: bool = False
 
-    def see(self, rows: Collection[Item | str]) -> None:
+    def see(self, rows: Collection[Item]) -> None:
         self.shown = {*(self.shown or ()), *rows}
 
     def may_have_answered(self, lead: Lead | None) -> bool:
         """Whether they have done anything that could be an answer to what leads. Comments and limits are none."""
-        if self.has_delegated or lead in self.agreed:
+        if self.has_delegated:
             return True
-        return self.shown is not None and (lead is None or lead.rows <= self.shown)
-
-    def has_agreed_to(self, item: Item) -> bool:
-        return any(item in lead.items for lead in self.agreed)
+        return self.shown is not None and (lead is None or lead <= self.shown)
 
     def accept(self, item: Item) -> None:
         self.ruled_out.discard(item)
@@ -149,7 +134,6 @@ class Group:
     def record_vote(self, uid: str, vote: dict[Item, str]) -> None:
         person = self.people[uid]
         person.vote = vote
-        person.agreed.clear()
         person.feared -= vote.keys()
         for item, answer in vote.items():
             if answer != "no":
@@ -179,16 +163,14 @@ class Group:
         return present | {uid for uid, items in self.left_behind.items() if item in items}
 
     def count_answers(self, item: Item, answer: str) -> int:
-        """Count the votes on an item. A later agreement takes a "no" back."""
-        people = [self.people[uid] for uid in self.seated if self.people[uid].vote.get(item) == answer]
-        return sum(answer != "no" or not person.has_agreed_to(item) for person in people)
+        return sum(self.people[uid].vote.get(item) == answer for uid in self.seated)
 
     def has_answered(self, uid: str, lead: Lead | None) -> bool:
-        """Whether the person has certainly answered: by delegating, agreeing, or marking every item without a veto."""
+        """Whether the person has certainly answered: by delegating, or by marking every item without a veto."""
         person = self.people[uid]
-        if person.has_delegated or lead in person.agreed:
+        if person.has_delegated:
             return True
-        if not person.may_have_answered(lead) or (lead and lead.proposal):
+        if not person.may_have_answered(lead):
             return False
         for item in self.items:
             if item not in person.vote or (person.vote[item] != "no" and person.vetoes(item)):

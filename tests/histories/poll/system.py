@@ -1,4 +1,4 @@
-"""One real room with real twins, recounts and conflict checks. Only the stores and the clock are in memory."""
+"""One real poll with real twins, recounts and conflict checks. Only the stores and the clock are in memory."""
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
@@ -6,8 +6,6 @@ from dataclasses import replace
 from datetime import timedelta
 from itertools import count
 from typing import Any
-
-from negotiation.mediator import Briefing
 
 from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
@@ -23,20 +21,17 @@ from negotiation.view import RoomState
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
-from parley.journal import NewEvent, StoredEvent, select_events
-from parley.options import make_option
+from parley.journal import StoredEvent, select_events
 from parley.profile.calendars import Slot
 from parley.profile.entries import Statement
 from parley.profile.unread import ReadingStatus
 from parley.profile.values import ProfileValue
-from parley.records import Fence
-from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.debate import DraftRecord, Line
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Submission
 from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
 from serving.room_index import read_stream
 from tests.fakes.twin_handle import make_handle
+from tests.histories.harness import Crash, MortalJournal
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 PEOPLE = [f"p{number:02}" for number in range(60)]
@@ -44,27 +39,8 @@ _ROOM = "r1"
 _STREAM = room_address(_ROOM)
 
 
-class _Crash(BaseException):
-    """Nothing in a room catches it, as nothing catches a kill."""
-
-
-class _Journal:
-    """The journal as one process sees it. With `writes_left`, the process dies after that many commits."""
-
-    def __init__(self, world: TwinWorld, writes_left: int | None = None) -> None:
-        self._journal = world.journal
-        self._writes_left = writes_left
-        self.read = world.journal.read
-        self.read_room = world.journal.read_room
-
-    async def append(
-        self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None
-    ) -> list[StoredEvent]:
-        if self._writes_left == 0:
-            raise _Crash
-        if self._writes_left:
-            self._writes_left -= 1
-        return await self._journal.append(events, transaction, fence=fence)
+class _Journal(MortalJournal):
+    """Also answers the queries of recounts, for the only room."""
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
         return [(stream, None, None) for stream in streams]
@@ -110,29 +86,8 @@ class _Handle:
         self.twin = self.twin or await self._world.twin(self.person)
         return await make_handle(self.twin).call(method, *arguments)
 
-    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-        """Return the twin's ballot, with the top score for the mediator's proposal.
-
-        Stands for an LLM that loves every wording, and finds nothing against it.
-        """
-        ballot = await self.call(Twin.cast_ballot, proposal, lines)
-        return ballot.replace(mediated=proposal.mediated and Rating(option=proposal.mediated.id, score=5, confidence=1))
-
     def __getattr__(self, name: str) -> Any:
         return lambda *arguments: self.call(getattr(Twin, name), *arguments)
-
-
-async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
-    """Draft a record as a careless mediator.
-
-    It proposes the first of each list and then the second, whatever is ruled out, and repeats comments.
-    """
-    lines = [Line(section="decision", text="Do it.")]
-    lines += [Line(section="reasons", text=message.text) for message in briefing.proposal.messages]
-    if not briefing.may_propose:
-        return DraftRecord(option=briefing.leader, lines=lines)
-    choices = [issue.choose(issue.candidates[bool(briefing.review)]) for issue in briefing.proposal.issues]
-    return DraftRecord(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
 
 
 async def _check_imports(person: str) -> ReadingStatus:
@@ -158,18 +113,17 @@ class System:
         self.events = list[StoredEvent]()
         self.crash_after: int | None = None
         self.restarts = 0
-        self.has_mediator = False
         self._keys = (f"key{number}" for number in count())
         self._followed = 0
         self._rooms = Rooms(self._world.journal, self.clock)
         self._conflicts = ConflictNotifier(
             self.inbox,
-            _Journal(self._world),
+            _Journal(self._world.journal),
             self.clock,
             self.twins.get,
             lambda person, streams: self._conflicts.check(streams, [person]),
         )
-        self._recounts = RecountScheduler(_Journal(self._world), self.clock, self.twins.get, self._conflicts)
+        self._recounts = RecountScheduler(_Journal(self._world.journal), self.clock, self.twins.get, self._conflicts)
 
     async def open(self, **terms: Any) -> None:
         request = RoomRequest(project=PROJECT, question="What shall we choose?", **terms)
@@ -223,7 +177,7 @@ class System:
         if self.crash_after is not None:
             try:
                 await self._run(self.crash_after)
-            except* _Crash:
+            except* Crash:
                 self.crash_after = None
                 self.restarts = self.restarts + 1
                 for handle in self.twins.values():
@@ -249,10 +203,9 @@ class System:
         return booked
 
     async def _run(self, writes: int | None = None) -> None:
-        journal = RoomJournal(_ROOM, _Journal(self._world, writes), self._world.leases, self.clock, "test")
-        mediator = _mediate_recklessly if self.has_mediator else None
+        journal = RoomJournal(_ROOM, _Journal(self._world.journal, writes), self._world.leases, self.clock, "test")
         with suppress(RoomSuspended):
-            await Room(self.history.opening, self.twins, journal, PlainTeam, mediator).run()
+            await Room(self.history.opening, self.twins, journal, PlainTeam).run()
 
     async def _catch_up(self) -> None:
         for stored in (await read_stream(self._world.journal, _STREAM))[len(self.events) :]:

@@ -1,6 +1,6 @@
-"""A room's rules, checked against the model whenever the room has come to rest."""
+"""A poll's rules, checked against the model whenever the room has come to rest."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 from itertools import product
 
 from negotiation.turns import MAX_SPEAKERS
@@ -9,8 +9,8 @@ from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.rooms.results import Result
 from serving.notifications.rules import derive_notifications
-from tests.histories.model import Group, Item, Lead
-from tests.histories.system import System
+from tests.histories.poll.model import Group, Item, Lead
+from tests.histories.poll.system import System
 
 
 class Referee:
@@ -21,7 +21,6 @@ class Referee:
         departures: How many have left or been removed since.
         accepted_absences: Without whom the organiser has agreed to meet.
         counted_vetoes: What each person vetoed at the last count.
-        unheard: When each comment was posted that no pass has followed, by its ID.
         seen: What this history has reached, for the report.
     """
 
@@ -37,12 +36,9 @@ class Referee:
         self.counted_vetoes: dict[str, set[Item]] = {}
         self._counts = self._closings = 0
         self._opened_at = system.clock.now()
-        self.unheard: dict[str, datetime] = {}
-        self._passes = 0
         self._bookings = {}
         self._results = {}
         self._seated = set[str]()
-        self._rows: list[Item | str] = []
 
     def find_item(self, candidate: str) -> Item:
         return self.index_items()[candidate]
@@ -61,12 +57,7 @@ class Referee:
         result = self._history.last_count.result
         if result is None or result.winner is None or self._history.is_secret:
             return None
-        return Lead(frozenset(self._list_winners(result)), result.winner.id if result.winner.wording else None)
-
-    def list_rows(self) -> list[Item | str]:
-        """Return the items and the ID of any proposal on the ballot."""
-        proposals = [option.id for option in self._history.last_count.options if option.wording]
-        return [*self._group.items, *proposals]
+        return frozenset(self._list_winners(result))
 
     async def check(self, *, may_open: bool = False, must_close: bool = False, is_cancelled: bool = False) -> None:
         """Check every rule. The arguments say what the step was entitled to do."""
@@ -85,7 +76,6 @@ class Referee:
             for uid in self._group.seated:
                 self._group.people[uid].count(self._group.items)
 
-        self._check_comments(has_closed=has_closed)
         if history.status == "open":
             assert not must_close, "the organiser could not close the room"
             self._check_waiting()
@@ -105,43 +95,15 @@ class Referee:
         self._check_announcements(has_closed=has_closed)
         self._remember(has_counted=has_counted)
 
-    def _check_comments(self, *, has_closed: bool) -> None:
-        """Check that a pass follows comments within a minute, up to the third, and that no room closes before it."""
-        history = self._history
-        passes = sum(not pass_.start.is_rewrite for pass_ in history.debate.passes)
-        if passes > self._passes or not history.get_config().has_debate:
-            self.unheard.clear()
-        self._passes = passes
-
-        if self.unheard and history.status == "closed":
-            assert not has_closed, "the room closed without hearing a comment"
-        if self._is_pass_scheduled:
-            waited = self._system.clock.now() - max(self.unheard.values())
-            assert waited < timedelta(minutes=1), "a comment started no pass"
-            self.seen.add("pass scheduled by a comment")
-
-    @property
-    def _is_pass_scheduled(self) -> bool:
-        return bool(self.unheard) and self._history.status == "open" and self._passes < 3
-
     def _list_winners(self, result: Result | None) -> list[Item]:
         return [self.find_item(id) for _, id in result.winner.parts] if result and result.winner else []
-
-    def _list_answering(self, result: Result, *, is_possible: bool) -> set[str]:
-        """Return who has said this of a winner that the mediator proposed."""
-        id = result.winner.id if result.winner else ""
-        people = self._group.people
-        return {uid for uid in self._group.seated if people[uid].proposals.get(id) is is_possible}
 
     def _check_winner(self, result: Result) -> None:
         """Check that nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
         group = self._group
-        assert not self._list_answering(result, is_possible=False), "a proposal wins against a veto"
         for item in self._list_winners(result):
             excused = self.accepted_absences if item.is_time and result.accepted else set()
-            assert group.list_vetoers(item) <= excused | self._list_answering(result, is_possible=True), (
-                f"{item} wins against a veto"
-            )
+            assert group.list_vetoers(item) <= excused, f"{item} wins against a veto"
             assert 2 * group.count_answers(item, "no") <= len(group.seated), f"{item} wins although most refuse it"
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
@@ -165,7 +127,7 @@ class Referee:
         lead = self.find_lead()
         people = [group.people[uid] for uid in group.seated]
         possible = sum(person.may_have_answered(lead) for person in people)
-        certain = sum(person.has_delegated or lead in person.agreed for person in people)
+        certain = sum(person.has_delegated for person in people)
         assert result.turnout.answered <= possible, "somebody counts as having answered, but has not"
         assert result.turnout.answered >= certain, "an answer was lost"
 
@@ -173,8 +135,7 @@ class Referee:
         """Check what a person is told of their answer, and what the record says of those who gave none."""
         person = self._group.people[uid]
         lead = self.find_lead()
-        assert (state.you.response == "agreed") == (lead in person.agreed), "an agreement holds for another result"
-        if state.status == "open" and (person.agreed or person.shown) and not person.may_have_answered(lead):
+        if state.status == "open" and person.shown and not person.may_have_answered(lead):
             assert state.you.is_asked_again, "something else leads, but they are not asked again"
             self.seen.add("asked again")
 
@@ -187,8 +148,6 @@ class Referee:
         """Check that an open room has somebody to wait for, and time left."""
         now = self._system.clock.now()
         group = self._group
-        if self._is_pass_scheduled:
-            return
         assert self._history.get_config().wait_for_people, "a room that does not wait is still open"
         assert now <= self._opened_at + timedelta(days=3, seconds=1), "the room outlasted its deadline"
         for item in group.items:
@@ -216,13 +175,11 @@ class Referee:
             answered = [uid for uid in group.seated if group.people[uid].may_have_answered(lead)]
             assert self.expected, "closed before all answered"
             assert len(answered) + self.departures >= self.expected, "closed before all answered"
-        if reason in ("organiser", "deadline") and self.status == "open" and self._history.get_config().wait_for_people:
-            assert set(self.list_rows()) <= set(self._rows), "closing added an option"
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:
             assert result.winner, "nothing won, although an option suits everybody"
-        for uid in set(group.seated) - self._list_answering(result, is_possible=True):
+        for uid in group.seated:
             if any(map(group.people[uid].doubts, self._list_winners(result))):
                 assert result.provisional, "firm despite an unknown limit"
                 assert self._history.list_open_questions(uid), "firm despite an unknown limit"
@@ -255,15 +212,9 @@ class Referee:
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
         for row in state.grid.rows if state.grid else ():
-            if row.issue not in ("dish", "when"):  # the mediator's proposal
-                continue
             item = self.find_item(row.option)
             for uid, cell in row.votes.items():
-                person = group.people[uid]
-                has_agreed = Lead(frozenset([item]), None) in person.agreed
-                assert cell.answer == ("yes" if has_agreed else person.vote.get(item, cell.answer)), (
-                    "the grid shows another vote"
-                )
+                assert cell.answer == group.people[uid].vote.get(item, cell.answer), "the grid shows another vote"
             assert row.yes >= group.count_answers(item, "yes"), "a vote was lost"
 
     def _check_conflicts(self) -> None:
@@ -314,7 +265,6 @@ class Referee:
         self.steps += 1
         self.status = history.status
         self._seated = set(group.seated)
-        self._rows = self.list_rows()
         self._counts = len(history.completed_rounds)
         self._closings = len(history.closings)
         if has_counted:
@@ -324,7 +274,6 @@ class Referee:
             "more people than speakers": len(group.seated) > MAX_SPEAKERS,
             "40 people": len(group.seated) == 40,
             "closed more than once": self._closings > 1,
-            "mediator's proposal won": any(x.result.winner and x.result.winner.wording for x in history.closings),
             "time booked": self._bookings,
             "best attended accepted": self.accepted_absences,
             "no to a suspected dish": any(person.feared for person in group.people.values()),

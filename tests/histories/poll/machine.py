@@ -1,18 +1,14 @@
-"""The steps of a history. Each changes the real room and the model, and then has the invariants checked."""
+"""The steps of a poll. Each changes the real room and the model, and then has the invariants checked."""
 
-import asyncio
 from collections import Counter
 from collections.abc import Sequence
-from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import datetime, timedelta
 from itertools import cycle
-from typing import Any, ClassVar, override
-from unittest.mock import patch
+from typing import Any, ClassVar
 
 import pytest
-from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+from hypothesis.stateful import initialize, precondition, rule
 
 from negotiation.ballots import build_ballot_form, build_ballot_paper
 from negotiation.corrections import read_correction
@@ -21,19 +17,16 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.options import MEDIATED
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
-    Agreed,
     BallotAccepted,
     CloseRequested,
     CountRetried,
     IssuesReviewed,
     Joined,
     Left,
-    PassRequested,
     Removed,
     Reopened,
     RoomCancelled,
@@ -41,13 +34,13 @@ from parley.rooms.submissions import (
     Vote,
 )
 from parley.schedule import Interval
-from tests.histories.invariants import Referee
-from tests.histories.model import UNKNOWN, Group, Hazard, Item, Person
-from tests.histories.system import PEOPLE, System
+from tests.histories.harness import INDEX, RoomMachine, in_state, pick
+from tests.histories.poll.invariants import Referee
+from tests.histories.poll.model import UNKNOWN, Group, Hazard, Item, Person
+from tests.histories.poll.system import PEOPLE, System
 from tests.unit.parsers.builders import NOW
 
 MAX_PEOPLE = 40
-_MAX_STEPS = 12
 _ALLERGENS = ("peanut", "sesame")
 _HOUR = timedelta(hours=1)
 _NOON = NOW.replace(hour=12, minute=0)
@@ -61,76 +54,35 @@ TOPICS = {
     "dish and time": [*_DISHES[:2], *_TIMES],
 }
 
-_INDEX = st.integers(0, 11)  # into the current participants or items, wrapping around
 _BALLOT = st.tuples(*[st.sampled_from(["yes", "if_need_be", "no"])] * 4)
-_SOME = st.sampled_from([slice(1), slice(1), slice(2), slice(1, None), slice(None)])  # of the participants
 _TERMS = st.fixed_dictionaries(
     {
         "wait_for_people": st.sampled_from([True, True, False]),
         "confirm": st.sampled_from([False] * 7 + [True]),
         "secret": st.sampled_from([False, False, True]),
-        "has_mediator": st.booleans(),
-        "mode": st.sampled_from(["deliberate", "deliberate", "poll"]),
     }
 )
 
 
-def _pick[T](choices: Sequence[T], index: int) -> T:
-    return choices[index % len(choices)]
-
-
-def _in_state(*states: str) -> Any:
-    return precondition(lambda machine: machine.system.history.status in states)
-
-
-class _InlineExecutor(ThreadPoolExecutor):
-    """With threads, twins would answer in another order each time, and a history could not be replayed."""
-
-    @override
-    def submit(self, function: Any, /, *arguments: Any) -> Future[Any]:
-        future = Future[Any]()
-        future.set_result(function(*arguments))
-        return future
-
-
-class RoomMachine(RuleBasedStateMachine):
-    """One room, from its opening on. `seen` counts what all histories of this process have reached."""
-
+class PollMachine(RoomMachine):
+    max_steps = 12
     seen: ClassVar = Counter[str]()
 
     def __init__(self) -> None:
         super().__init__()
-        self._runner = asyncio.Runner()
-        self._runner.get_loop().set_default_executor(_InlineExecutor())
-        self._run = self._runner.run
         self.system = System()
         self.group = Group([], [])
         self.referee = Referee(self.system, self.group)
         self._strangers = iter(PEOPLE)
-
-    def teardown(self) -> None:
-        self._runner.close()
-        self.seen.update(self.referee.seen)
 
     @initialize(
         topic=st.sampled_from(list(TOPICS)),
         size=st.sampled_from([2, 3, 4] * 12 + [5, 6, 7, 12, 13, MAX_PEOPLE]),
         missing=st.sampled_from([None, None, 0, 0, 1, 12]),
         terms=_TERMS,
-        limits=st.lists(st.tuples(_INDEX, _INDEX, st.booleans()), min_size=1, max_size=2),
-        agreeing=st.none() | _SOME,
+        limits=st.lists(st.tuples(INDEX, INDEX, st.booleans()), min_size=1, max_size=2),
     )
-    def open(
-        self,
-        topic: str,
-        size: int,
-        missing: int | None,
-        terms: dict[str, Any],
-        limits: list[Any],
-        agreeing: slice | None = None,
-    ) -> None:
-        terms = dict(terms)
-        self.system.has_mediator = terms.pop("has_mediator", False)
+    def open(self, topic: str, size: int, missing: int | None, terms: dict[str, Any], limits: list[Any]) -> None:
         self.group.items += TOPICS[topic]
         self.group.seated += [next(self._strangers) for _ in range(size)]
         for limit in limits:
@@ -140,88 +92,57 @@ class RoomMachine(RuleBasedStateMachine):
         self._run(self.system.open(participants=self.group.seated, issues=issues, expected=expected, **terms))
         self.referee.expected = expected
         self._settle()
-        if agreeing and self.referee.status == "open":
-            self.agree(agreeing)
 
-    @_in_state("draft")
+    @in_state("draft")
     @rule()
     def confirm(self) -> None:
         assert self._submit(IssuesReviewed())
         self._settle(may_open=True)
 
-    @rule(who=_INDEX, ballot=_BALLOT, twin_down=st.none() | _INDEX)
+    @rule(who=INDEX, ballot=_BALLOT, twin_down=st.none() | INDEX)
     def vote(self, who: int, ballot: Sequence[str], twin_down: int | None) -> None:
-        uid = _pick(self.group.seated, who)
+        uid = pick(self.group.seated, who)
         self._vote(uid, ballot)
         is_counted = self.referee.status == "open"  # so the room already knows every twin's vetoes
-        down = _pick(self.group.seated, twin_down) if is_counted and twin_down is not None else None
+        down = pick(self.group.seated, twin_down) if is_counted and twin_down is not None else None
         self._settle(down=down)
 
-    @_in_state("open")
+    @in_state("open")
     @rule(ballots=st.lists(_BALLOT, min_size=1, max_size=3), skipped=st.integers(0, 1))
     def vote_at_once(self, ballots: list[Sequence[str]], skipped: int) -> None:
         for uid, ballot in zip(self.group.seated[skipped:], cycle(ballots)):
             self._vote(uid, ballot)
         self._settle()
 
-    @_in_state("closed")
-    @rule(who=_INDEX, ballot=_BALLOT)
+    @in_state("closed")
+    @rule(who=INDEX, ballot=_BALLOT)
     def reopen_and_vote(self, who: int, ballot: Sequence[str]) -> None:
-        uid = _pick(self.group.seated, who)
+        uid = pick(self.group.seated, who)
         person = self.group.people[uid]
         known = person.waived | self.referee.counted_vetoes.get(uid, set())
         self._vote(uid, ballot, reopen=True)
         person.unwarned = person.waived - known
         self._settle(may_open=True)
 
-    @_in_state("open")
-    @rule(people=_SOME)
-    def agree(self, people: slice) -> None:
-        """Have people agree to the winner. The model's limits do not change: agreeing lifts no veto or doubt."""
-        history = self.system.history
-        if history.last_count.result.outcome in ("no_opinion", "tied"):
-            self._vote(self.group.seated[-1], ("yes", "if_need_be", "if_need_be", "yes"))
-        self._submit(CountRetried())  # so that a twin that was down has voted before
-        self._settle()
-        before = history.last_count.result
-        lead = self.referee.find_lead()
-        if before.winner is None:
-            return
-
-        passes = len(history.debate.passes)
-        had_comments = bool(self.referee.unheard)
-        can_agree = history.status == "open" and lead is not None and before.outcome != "tied"
-        for uid in self.group.seated[people]:
-            assert self._submit(Agreed(person=uid, option=before.winner.result_id)) == can_agree
-            if can_agree:
-                self.group.people[uid].agreed.add(lead)
-                self.referee.seen.add("agreed")
-        self._settle()
-        has_debated = had_comments and len(history.debate.passes) > passes
-        assert has_debated or self.referee.find_lead() == lead, "agreeing counted against what led"
-
-    @_in_state("open")
-    @rule(who=_INDEX, is_delegated=st.booleans())
+    @in_state("open")
+    @rule(who=INDEX, is_delegated=st.booleans())
     def accept_ballot(self, who: int, is_delegated: bool) -> None:
-        uid = _pick(self.group.seated, who)
+        uid = pick(self.group.seated, who)
         assert self._submit(BallotAccepted(person=uid, is_delegated=is_delegated))
         if is_delegated:
             self.group.people[uid].has_delegated = True
         else:
-            self.group.people[uid].see(self.referee.list_rows())
+            self.group.people[uid].see(self.group.items)
         self._settle()
 
     @precondition(lambda self: self._list_questions())
-    @rule(which=_INDEX, answer=st.sampled_from(["yes", "no"]))
+    @rule(which=INDEX, answer=st.sampled_from(["yes", "no"]))
     def answer(self, which: int, answer: str) -> None:
-        question = _pick(self._list_questions(), which)
+        question = pick(self._list_questions(), which)
         submission = build_ballot_paper(self.system.history).parse_answer(question, answer)
         if self._submit(submission):
             person = self.group.people[question.person]
             for mark in submission.marks:
-                if mark.issue == MEDIATED:
-                    person.proposals[mark.candidate] = answer == "yes"
-                    continue
                 item = self.referee.find_item(mark.candidate)
                 if item.is_time and person.shown:  # A voter is asked about a later time by this question.
                     person.see([item])
@@ -234,9 +155,9 @@ class RoomMachine(RuleBasedStateMachine):
         self._settle(may_open=True)
 
     @precondition(lambda self: self._list_questions("ballot"))
-    @rule(which=_INDEX)
+    @rule(which=INDEX)
     def decline_to_mark(self, which: int) -> None:
-        request = _pick(self._list_questions("ballot"), which)
+        request = pick(self._list_questions("ballot"), which)
         assert self._submit(BallotAccepted(person=request.person, question=request.id)), "a request cannot be declined"
         self.group.people[request.person].has_delegated = True
         self._settle()
@@ -244,7 +165,7 @@ class RoomMachine(RuleBasedStateMachine):
             "a declined request is back"
         )
 
-    @_in_state("draft", "open", "closed")
+    @in_state("draft", "open", "closed")
     @precondition(lambda self: self.referee.steps % 3 == 0)  # rarely, since what is dropped has no vetoes to check
     @rule()
     def reverse(self) -> None:
@@ -257,7 +178,7 @@ class RoomMachine(RuleBasedStateMachine):
         self.referee.seen.add("reversed back" if first.dropped else "reversed")
         self._settle(may_open=True)
 
-    @_in_state("draft", "open", "closed")
+    @in_state("draft", "open", "closed")
     @rule(waves=st.sampled_from([[1]] * 30 + [[2]] * 8 + [[1] * 11]), ballot=st.none() | _BALLOT)
     def join(self, waves: list[int], ballot: Sequence[str] | None) -> None:
         """Let friends join by a link and vote. The room counts after each wave."""
@@ -271,9 +192,9 @@ class RoomMachine(RuleBasedStateMachine):
             self._settle()
 
     @precondition(lambda self: len(self.group.seated) > 2)
-    @rule(who=_INDEX, how=st.sampled_from(["removed", "leaves", "discarded"]))
+    @rule(who=INDEX, how=st.sampled_from(["removed", "leaves", "discarded"]))
     def depart(self, who: int, how: str) -> None:
-        uid = _pick(self.group.seated, who)
+        uid = pick(self.group.seated, who)
         departure = Left(person=uid) if how == "leaves" else Removed(person=uid, discards_vetoes=how == "discarded")
         if self._submit(departure):
             self.group.seated.remove(uid)
@@ -283,12 +204,12 @@ class RoomMachine(RuleBasedStateMachine):
             self.referee.departures += how != "discarded"
         self._settle()
 
-    @_in_state("draft", "open", "closed")
+    @in_state("draft", "open", "closed")
     @precondition(lambda self: not self.group.items[0].dropped)
-    @rule(which=_INDEX, change=st.sampled_from([*_ALLERGENS, None, "nothing", "nothing"]))
+    @rule(which=INDEX, change=st.sampled_from([*_ALLERGENS, None, "nothing", "nothing"]))
     def replace(self, which: int, change: str | None) -> None:
         """The organiser removes an option and adds another: the same again, a later time, or another recipe."""
-        old = _pick(self.group.items, which)
+        old = pick(self.group.items, which)
         edited = old
         if change != "nothing":
             edited = old._replace(hazard=old.hazard + timedelta(days=10) if old.is_time else change)
@@ -300,44 +221,40 @@ class RoomMachine(RuleBasedStateMachine):
         self.referee.seen.add("added again" if edited == old else "replaced")
         self._settle(may_open=True)
 
-    @rule(who=_INDEX, which=_INDEX, confidential=st.booleans())
+    @rule(who=INDEX, which=INDEX, confidential=st.booleans())
     def add_limit(self, who: int, which: int, confidential: bool) -> None:
         self._add_limit(who, which, confidential)
         self._settle()
 
     @precondition(lambda self: self._list_limits())
-    @rule(which=_INDEX)
+    @rule(which=INDEX)
     def correct_limit(self, which: int) -> None:
-        uid, hazard = _pick(self._list_limits(), which)
+        uid, hazard = pick(self._list_limits(), which)
         self._run(self.system.end_entry(uid, self.group.people[uid].drop_limit(hazard)))
         self._settle()
 
-    @_in_state("draft", "open", "closed")
-    @rule(who=_INDEX, withdraws=st.booleans(), asks_for_pass=st.booleans())
-    def comment(self, who: int, withdraws: bool, asks_for_pass: bool = True) -> None:
-        """Post a comment, and optionally request a pass at once, or withdraw the comment.
+    @in_state("draft", "open", "closed")
+    @rule(who=INDEX, withdraws=st.booleans())
+    def comment(self, who: int, withdraws: bool) -> None:
+        """Post a comment, and optionally withdraw it.
 
         The model does not change: words are neither a vote, an answer nor consent, and they reopen nothing.
         """
         id = str(derive_id("comment", self.system.history.version))
-        uid = _pick(self.group.seated, who)
+        uid = pick(self.group.seated, who)
         hobby = "zqx" + id[:8].translate(str.maketrans("0123456789", "ghijklmnop"))  # It bears on no option.
         assert self._submit(Message(id=id, person=uid, text=f"I like {hobby}."))
-        self.referee.unheard[id] = self.system.clock.now()
-        if asks_for_pass:
-            self._submit(PassRequested(person=uid))
         self._settle()
         if withdraws:
             assert self._submit(Withdrawal(person=uid, message=id))
-            self.referee.unheard.pop(id, None)
             assert hobby not in self._run(self.system.read(uid)).model_dump_json(), "withdrawn words are shown"
             self._settle()
 
-    @_in_state("open")
-    @rule(twin_down=st.none() | _INDEX)
-    def ask_for_pass(self, twin_down: int | None) -> None:
-        self._submit(PassRequested())
-        self._settle(down=None if twin_down is None else _pick(self.group.seated, twin_down))
+    @in_state("open")
+    @rule(twin_down=st.none() | INDEX)
+    def count_again(self, twin_down: int | None) -> None:
+        self._submit(CountRetried())
+        self._settle(down=None if twin_down is None else pick(self.group.seated, twin_down))
 
     @rule(hours=st.sampled_from([1, 25, 47, 73, 240]))
     def wait(self, hours: int) -> None:
@@ -349,7 +266,7 @@ class RoomMachine(RuleBasedStateMachine):
     def crash_in_next_count(self, commits: int) -> None:
         self.system.crash_after = commits
 
-    @_in_state("open")
+    @in_state("open")
     @rule()
     def close(self) -> None:
         assert self._submit(CloseRequested())
@@ -363,7 +280,7 @@ class RoomMachine(RuleBasedStateMachine):
         self.referee.accepted_absences |= set(offered.cannot_come)
         self._settle(may_open=True, must_close=True)
 
-    @_in_state("closed")
+    @in_state("closed")
     @rule(stays_open=st.booleans())
     def reopen(self, stays_open: bool) -> None:
         self._settle(may_open=self._submit(Reopened(stays_open=stays_open)))
@@ -392,14 +309,14 @@ class RoomMachine(RuleBasedStateMachine):
         for item, answer in vote.items():
             answers.setdefault(item.issue, {})[ids[item]] = answer
         if self._submit(build_ballot_form(self.system.history, uid).parse(answers, {}), reopen=reopen):
-            self.group.people[uid].see(self.referee.list_rows())
+            self.group.people[uid].see(self.group.items)
             self.group.record_vote(uid, vote)
 
     def _add_limit(self, who: int, which: int, confidential: bool) -> None:
-        uid = _pick(self.group.seated, who)
-        hazard = _pick(self.group.items, which).hazard
+        uid = pick(self.group.seated, who)
+        hazard = pick(self.group.items, which).hazard
         if hazard in (None, UNKNOWN):
-            hazard = _pick(_ALLERGENS, which)
+            hazard = pick(_ALLERGENS, which)
         limits = self.group.people[uid].limits
         if hazard in limits:
             return
@@ -433,18 +350,3 @@ class RoomMachine(RuleBasedStateMachine):
             "free_from": [allergen for allergen in _ALLERGENS if item.hazard not in (allergen, UNKNOWN)],
         }
         return OptionRequest(id=id, label=item.name, attributes=attributes)
-
-
-def play_histories(number: int, random_seed: int, *, shrink: bool = False) -> None:
-    """Play at least `number` histories. A violation raises AssertionError, with its history in the notes."""
-    options = settings(
-        max_examples=number,
-        stateful_step_count=_MAX_STEPS,
-        phases=[Phase.generate, Phase.shrink] if shrink else [Phase.generate],
-        report_multiple_bugs=False,
-        suppress_health_check=list(HealthCheck),
-        deadline=None,
-        database=None,
-    )
-    with patch("parley.system.concurrency._SCORING_THREAD", _InlineExecutor()):
-        run_state_machine_as_test(seed(random_seed)(RoomMachine), settings=options)

@@ -1,4 +1,4 @@
-"""A sample of generated histories, and the histories that once broke a rule."""
+"""A sample of generated polls, and the histories that once broke a rule."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -6,20 +6,20 @@ from contextlib import contextmanager
 import pytest
 
 from tests.histories.defects import DEFECTS
-from tests.histories.machine import RoomMachine, play_histories
+from tests.histories.poll.machine import PollMachine
 
 FOR_CURRY = ("yes", "if_need_be", "no")
 
 
 @pytest.mark.slow
 def test_generated_histories_break_no_rule() -> None:
-    play_histories(30, random_seed=0)
+    PollMachine.play(30, random_seed=0)
 
 
 @contextmanager
-def open_room(topic: str = "dish", size: int = 2, missing: int | None = None) -> Iterator[RoomMachine]:
+def open_room(topic: str = "dish", size: int = 2, missing: int | None = None) -> Iterator[PollMachine]:
     """Yield an open room whose first person has a limit against the first option."""
-    room = RoomMachine()
+    room = PollMachine()
     try:
         room.open(topic=topic, size=size, missing=missing, terms={"wait_for_people": True}, limits=[(0, 0, False)])
         yield room
@@ -27,12 +27,12 @@ def open_room(topic: str = "dish", size: int = 2, missing: int | None = None) ->
         room.teardown()
 
 
-def miss_a_pass(room: RoomMachine) -> None:
+def miss_a_count(room: PollMachine) -> None:
     room.join(waves=[1, 1], ballot=FOR_CURRY)
-    room.ask_for_pass(twin_down=0)
+    room.count_again(twin_down=0)
 
 
-def add_a_vetoed_dish_again(room: RoomMachine) -> None:
+def add_a_vetoed_dish_again(room: PollMachine) -> None:
     room.join(waves=[1], ballot=FOR_CURRY)
     room.depart(who=0, how="removed")
     room.replace(which=0, change="nothing")
@@ -40,16 +40,12 @@ def add_a_vetoed_dish_again(room: RoomMachine) -> None:
 
 
 @pytest.mark.parametrize(
-    ("defect", "play", "violation"),
-    [
-        ("absence-lifts-veto", miss_a_pass, "wins against a veto"),
-        ("adding-again-lifts-veto", add_a_vetoed_dish_again, "which is vetoed"),
-    ],
+    ("defect", "play"), [("absence-lifts-veto", miss_a_count), ("adding-again-lifts-veto", add_a_vetoed_dish_again)]
 )
-def test_a_reverted_fix_breaks_a_veto_rule(defect: str, play: Callable[[RoomMachine], None], violation: str) -> None:
+def test_a_reverted_fix_breaks_a_veto_rule(defect: str, play: Callable[[PollMachine], None]) -> None:
     with open_room() as room:
         play(room)
-    with DEFECTS[defect](), open_room() as room, pytest.raises(AssertionError, match=violation):
+    with DEFECTS[defect](), open_room() as room, pytest.raises(AssertionError, match="wins against a veto"):
         play(room)
 
 
@@ -81,7 +77,7 @@ def test_a_limit_that_was_ended_and_entered_again_is_a_new_conflict() -> None:
 def test_a_new_limit_counts_although_its_twin_missed_the_last_count() -> None:
     with open_room() as room:
         room.vote(who=0, ballot=("no", "if_need_be", "yes"), twin_down=None)
-        room.ask_for_pass(twin_down=1)
+        room.count_again(twin_down=1)
         assert room.system.history.current.result.winner.label == "Noodles"
         room.add_limit(who=1, which=2, confidential=False)
         assert room.system.history.current.result.winner.label == "Risotto"
@@ -104,27 +100,9 @@ def test_a_no_to_a_suspected_dish_stays_when_it_is_added_again() -> None:
         assert room.system.history.current.result.winner.label == "Risotto"
 
 
-def test_an_agreement_that_passes_to_another_result_is_found() -> None:
-    with open_room(size=3) as room:
-        room.vote(who=2, ballot=("no", "if_need_be", "yes"), twin_down=None)
-        room.agree(slice(1))
-        with DEFECTS["agreement-moves-on"](), pytest.raises(AssertionError, match="counts as having answered"):
-            room.add_limit(who=1, which=2, confidential=False)
-
-
 def test_a_harmless_comment_leaves_a_result_firm() -> None:
     with open_room() as room:
         room.comment(who=1, withdraws=False)
         room.vote_at_once(ballots=[("no", "if_need_be", "yes")], skipped=0)
         room.close()
         assert room.system.history.current.result.is_firm
-
-
-def test_a_room_that_has_all_agreements_closes_only_after_the_pass_on_a_comment() -> None:
-    with open_room(size=3, missing=0) as room:
-        room.comment(who=1, withdraws=False, asks_for_pass=False)
-        room.vote(who=2, ballot=("no", "if_need_be", "yes"), twin_down=None)
-        room.agree(slice(None))
-        assert room.system.history.status == "open"
-        room.wait(hours=1)
-        assert room.system.history.closed_by == "answered"

@@ -1,0 +1,342 @@
+"""A debate's rules, checked against the model. What people may read is checked in the middle of a pass too."""
+
+from collections import Counter
+from datetime import timedelta
+from typing import NamedTuple
+
+from pydantic_core import to_json
+
+from negotiation.reader import Reader
+from negotiation.view import RoomState, RoomView
+from parley.events.room import PassEnded, PassStarted, ProposalMade, RoundFailed
+from parley.journal import StoredEvent, select_events
+from parley.rooms.public import SubmissionFrame
+from parley.rooms.results import Result
+from tests.histories.debate.model import MAX_PASSES, Group, Text, find_words
+from tests.histories.debate.players import read_text
+from tests.histories.debate.system import System
+from tests.histories.harness import pick
+
+_OUTSIDER = Reader("outsider")
+
+
+class _Input(NamedTuple):
+    """What may cause a pass, for a `person` or for nobody, after a stream `version`. A written `word` must."""
+
+    person: str | None
+    version: int
+    word: str
+
+
+class Referee:
+    """Remembers the room as it was after the step before.
+
+    Attributes:
+        shown: The proposal that those who take part can read.
+        closes_at: The deadline, if the room is open and waits.
+        may_reopen: Somebody has asked the closed room to count again.
+        must_close: The organiser has asked the open room to close.
+        seen: What this history has reached, for the report.
+    """
+
+    def __init__(self, system: System, group: Group) -> None:
+        self._system = system
+        self._history = system.history
+        self._group = group
+        self.shown: Text | None = None
+        self.closes_at = system.clock.now() + timedelta(days=3)
+        self._inputs: list[_Input] = []  # that no pass has followed
+        self.may_reopen = self.must_close = False
+        self.seen = {"histories"}
+        self.steps = self._readings = 0
+        self.booked = set[str]()
+        self.adopted = set[str]()
+        self._posted = set[str]()
+        self._asked = set[str]()
+        self._outdated = set[str]()  # whose notes or checks may have lacked something since the last step
+        self._status = "open"
+        self._version = self._closings = 0
+        self._caused = Counter[str]()  # the passes that nobody else can have caused
+        self._may_have_caused = Counter[str]()
+
+    def note_input(self, person: str | None, word: str = "") -> None:
+        self._inputs.append(_Input(person, self._history.version, word))
+
+    def note_change(self, person: str) -> None:
+        self._outdated.add(person)
+        self.note_input(person)
+
+    async def check(self) -> None:
+        """Check every rule on a room at rest."""
+        history = self._history
+        group = self._group
+        events = history.events[self._version :]
+        assert not select_events(events, RoundFailed), "a round has failed"
+        assert set(history.get_config().proposal.participants) == set(group.seated)
+        has_closed = len(history.closings) > self._closings and history.status == "closed"
+        if self._status != "open" and not self.may_reopen and history.status != "cancelled":
+            assert history.status == self._status, "a closed room opened by itself"
+            assert not has_closed, "a closed room decided again by itself"
+            assert not select_events(events, ProposalMade), "a closed room changed by itself"
+
+        self._count_passes(events)
+        state = await self.check_readers()
+        if has_closed:
+            self.booked = set(group.seated) if history.current.result.resolution else set()
+        if history.status == "cancelled":
+            self.booked = set()
+        assert await self._system.list_booked() == self.booked & set(group.seated), "bookings do not match the decision"
+
+        if has_closed and not group.is_poll:
+            self._check_closing(state, history.current.result)
+        if history.status == "open" and not group.is_poll:
+            self._check_waiting(state)
+        if has_closed:
+            group.stays_open = False
+            self._inputs = [each._replace(word="") for each in self._inputs]
+        self._status, self._version, self._closings = history.status, history.version, len(history.closings)
+        self.may_reopen = self.must_close = False
+        self._outdated = {uid for uid in group.seated if group.people[uid].is_outdated}
+        self.steps += 1
+
+    # Passes
+
+    def _count_passes(self, events: list[StoredEvent]) -> None:
+        """Check that each pass has a cause, and that nobody causes more than three."""
+        start = 0
+        for stored in events:
+            match stored.event:
+                case PassStarted():
+                    start = stored.version
+                case PassEnded(outcome=outcome):
+                    self.seen.add(f"pass: {outcome}")
+                    if outcome != "unavailable":
+                        self._count_pass(start, is_waiting=outcome == "awaits_answers")
+
+    def _count_pass(self, start: int, *, is_waiting: bool) -> None:
+        """Count a pass against those whose input it may follow. A changed profile may show only at a later check."""
+        causes = {each.person for each in self._inputs if each.version < start}
+        self._inputs = [each for each in self._inputs if each.version >= start]
+        causes |= self._outdated
+        assert causes, "a pass had no cause"
+        if is_waiting:
+            self._inputs.append(_Input(None, start, ""))
+
+        for uid in filter(None, causes):
+            self._may_have_caused[uid] += 1
+            self._caused[uid] += causes == {uid}
+            assert self._caused[uid] <= MAX_PASSES, "somebody caused a fourth pass"
+            if self._caused[uid] == MAX_PASSES:
+                self.seen.add("somebody used up their passes")
+
+    def _has_passes_left(self, uid: str) -> bool:
+        return self._may_have_caused[uid] < MAX_PASSES
+
+    def _list_unheard(self) -> list[_Input]:
+        written = [each for each in self._inputs if each.word and each.word not in self._group.withdrawn]
+        return [each for each in written if each.person is None or self._has_passes_left(each.person)]
+
+    # Waiting and closing
+
+    def _check_waiting(self, state: RoomState) -> None:
+        """Check that an open room has something to wait for, and time left."""
+        group = self._group
+        now = self._system.clock.now()
+        assert not self.must_close, "the organiser could not close the room"
+        assert not group.waits or now <= self.closes_at + timedelta(seconds=1), "the room outlasted its deadline"
+        if state.progress.waiting_for == "llm":
+            return
+        if state.progress.next_pass_at:
+            assert state.progress.next_pass_at >= now, "a pass is overdue"
+            assert self.shown is None or state.progress.next_pass_at < now + timedelta(minutes=1), "the pause is long"
+            return
+
+        assert not self._list_unheard(), "a comment starts no pass"
+        assert group.waits or group.is_plan, "a room that does not wait is still open"
+        if self.shown is None:
+            assert state.debate.has_failed or self._history.list_open_questions(), "no proposal, and nothing is done"
+            return
+        assert state.debate.proposal.is_vetoed == group.is_vetoed(self.shown), "a veto is lost or invented"
+        if group.waits and not self._has_missed_check():
+            assert not group.is_agreed(self.shown), "the room waits for nobody"
+
+    def _has_missed_check(self) -> bool:
+        return any(self._group.people[uid].has_missed_check for uid in (*self._group.seated, *self._group.removed))
+
+    def _check_closing(self, state: RoomState, result: Result) -> None:
+        """Check that a room closes only for a reason, and by the count of the model."""
+        group = self._group
+        text = self.shown
+        reason = self._history.closed_by
+        assert (reason == "organiser") == self.must_close
+        if reason == "twins":
+            assert not group.waits, "the room did not wait"
+            assert not group.is_plan, "a plan closed by itself"
+        if reason == "deadline" and group.waits:
+            assert self._system.clock.now() >= self.closes_at - timedelta(seconds=1), "the room closed early"
+        if reason == "answered":
+            assert text, "closed without a proposal"
+            assert group.is_agreed(text), "closed before everybody was for it"
+        if reason in ("twins", "answered"):
+            assert not self._list_unheard(), "the room closed without hearing a comment"
+
+        outcome = "undecided" if not result.resolution else "best guess" if result.is_best_guess else "decided"
+        self.seen |= {f"closed by: {reason}", f"outcome: {outcome}"}
+        if text is None:
+            assert outcome == "undecided", "something was adopted unseen"
+            self._check_blocked()
+            return
+
+        self._check_limits(text, is_adopted=outcome != "undecided")
+        if not self._has_missed_check():
+            assert outcome == group.count(text), f"the count gives {group.count(text)}, not {outcome}"
+        if result.resolution:
+            self._check_adoption(state, result, text)
+
+    def _check_limits(self, text: Text, *, is_adopted: bool) -> None:
+        """Check that no check or note is older than its person's hard limits, unless a twin or the mediator failed."""
+        weather = self._system.weather
+        has_notes = not (self._group.is_plan or weather.is_llm_down or self._system.mediator.has_failed)
+        for uid in self._group.seated:
+            person = self._group.people[uid]
+            if person.has_missed_check:
+                continue
+            assert text in person.checks, "closed without a twin's check"
+            assert person.get_check(text).limits == person.limits, "closed on a check that is older than a limit"
+            if is_adopted and has_notes and self._has_passes_left(uid) and weather.down != uid:
+                assert person.noted == person.limits, "closed on a note that is older than a limit"
+
+    def _check_blocked(self) -> None:
+        """Check that a room does not give up for a limit that has ended."""
+        if self._history.current.result.outcome == "all_vetoed" and not self._has_missed_check():
+            holders = [self._group.people[uid] for uid in self._group.seated]
+            is_barred = any(person.is_barred(text, person.limits) for person in holders for text in person.checks)
+            assert is_barred or self._group.removed, "closed on a check that is older than a limit"
+
+    def _check_adoption(self, state: RoomState, result: Result, text: Text) -> None:
+        group = self._group
+        resolution = result.resolution
+        assert read_text(resolution.headline, resolution.decision, resolution.facts) == text, "another text won"
+        assert not group.is_vetoed(text), "adopted against a veto"
+        people = group.list_seated()
+        if any(person.doubts(text) or person.has_missed_check for person in people):
+            assert result.provisional, "firm despite a doubt or an absent twin"
+            assert "Provisional" in state.record.count, "the record hides that it is provisional"
+            self.seen.add("provisional")
+        elif not group.removed:
+            assert not result.provisional, "provisional without a cause"
+
+        answered = sum(person.find_response(text) in ("agreed", "objected") for person in people)
+        assert (f"{answered} of {len(people)} answered" if answered else "Nobody answered") in state.record.count
+        assert ("stood in" in state.record.count) == (answered < len(people)), "the record hides that twins stood in"
+        if any(person.is_possible.get((text, limit.word)) for person in people for limit in person.limits):
+            self.seen.add("adopted after a limit was lifted")
+
+    # Who may read what
+
+    async def check_readers(self) -> RoomState:
+        """Check what readers get, and what the mediator was told. Return a participant's view.
+
+        A view takes longer than a pass. So participants take turns, and whoever is asked something always reads.
+        """
+        group = self._group
+        self._readings += 1
+        first = pick(group.seated, self._readings)
+        view = await self._system.view(self._identify(first))
+        state = view.build_state()
+        proposal = state.debate and state.debate.proposal
+        self.shown = read_text(proposal.headline, proposal.decision, proposal.facts) if proposal else None
+        for closing in self._history.closings:
+            self.adopted |= find_words(closing.result.resolution.decision if closing.result.resolution else "")
+
+        self._check_state(view.reader, state)
+        for uid in {question.person for question in self._history.list_open_questions()} - {first}:
+            self._check_state(self._identify(uid), view.show_to(self._identify(uid)).build_state())
+        if self._readings % 4 == 0:
+            self._check_state(_OUTSIDER, view.show_to(_OUTSIDER).build_state())
+            self._check_stream(view.show_to(_OUTSIDER))
+        elif self._readings % 4 == 2:
+            self._check_stream(view)
+        if state.debate and state.status == "open":
+            agreed = {uid for uid in group.seated if group.people[uid].find_response(self.shown) == "agreed"}
+            assert set(state.debate.agreed) == agreed, "an agreement holds for another text"
+
+        for words, is_public in self._system.mediator.read:
+            assert is_public or not words, "the mediator read what was withdrawn"
+            assert all(group.words[word].kind != "private" for word in words), "open questions rest on a confidence"
+        self._system.mediator.read.clear()
+        return state
+
+    def _check_own_part(self, state: RoomState, uid: str) -> None:
+        """Check what a person is told of their answer, and what they are asked."""
+        own = state.debate.you
+        asked = [question for question in own.questions if question.kind == "private"]
+        assert len(asked) <= 1, "somebody has two private questions"
+        assert self._group.waits or not asked, "a room that does not wait asks somebody"
+        assert not find_words(str(asked)) & self._group.declined, "a refused question is asked again"
+        self.seen.update(f"question: {question.kind}" for question in own.questions)
+        if state.status == "open":
+            assert own.response == self._group.people[uid].find_response(self.shown), "an answer holds for another text"
+            if own.is_asked_again:
+                self.seen.add("asked again")
+
+    def _identify(self, uid: str) -> Reader:
+        return Reader(uid, insider=True, is_guest=uid in self._group.guests)
+
+    def _check_state(self, reader: Reader, state: RoomState) -> None:
+        """Check a reader's view for words, verdicts and names that are not for them."""
+        for word in find_words(state.model_dump_json()):
+            self._check_word(word, reader)
+        if state.debate and reader.insider:
+            self._check_own_part(state, reader.person)
+        if state.debate and state.result:
+            named = {check.person for check in state.result.pending if check.kind != "absent"}
+            named |= {question.person for question in state.result.questions}
+            assert named <= {None, reader.person}, "a reader learns whose doubt or question it is"
+
+    def _check_stream(self, view: RoomView) -> None:
+        frames = [frame for _, frame in view.list_frames()]
+        for word in find_words(to_json(frames).decode()):
+            self._check_word(word, view.reader)
+        kinds = {frame.kind for frame in frames if isinstance(frame, SubmissionFrame)}
+        assert kinds.isdisjoint(("object", "confidence", "answer", "memory")), "the stream tells of private input"
+
+    def _check_word(self, word: str, reader: Reader) -> None:
+        group = self._group
+        kind, owner = group.words[word]
+        if word in self.adopted:
+            assert kind == "text", f"{word} was adopted"
+            return
+        assert word not in group.withdrawn, f"{reader.person} reads {word}, which was withdrawn"
+        assert reader.insider, f"an outsider reads {word}"
+        if kind in ("private", "question"):
+            assert reader.person == owner, f"{reader.person} reads {word}, which is not theirs"
+        if kind == "question" and word not in self._asked:
+            self._check_was_read(word, skipped=owner)
+            self._asked.add(word)
+        if kind == "text" and not group.is_plan and word not in self._posted:
+            self._check_was_read(word)
+            vetoers = self._list_blockers(word)
+            assert not vetoers or reader.person in vetoers, f"{reader.person} reads {word}, which is blocked"
+            self.seen.add("a blocked text was shown to its vetoer" if vetoers else "a text was posted")
+            if not vetoers:
+                self._posted.add(word)
+
+    def _check_was_read(self, word: str, skipped: str = "") -> None:
+        """Check that each twin whose note the mediator has read has checked these words of the mediator."""
+        for uid in self._system.mediator.informants[word] - {skipped}:
+            assert word in self._group.people[uid].read or uid not in self._group.seated, f"{word} is unchecked"
+
+    def _list_blockers(self, word: str) -> set[str]:
+        """Return whose twin has vetoed the text with this word in every check. None has, if any version passed."""
+        blockers = set()
+        for text in filter(lambda text: text.word == word, self._group.texts):
+            vetoers = set()
+            for uid in (*self._group.seated, *self._group.removed):
+                person = self._group.people[uid]
+                if text in person.checks and all(person.is_barred(text, old.limits) for old in person.checks[text]):
+                    vetoers.add(uid)
+            if not vetoers:
+                return set()
+            blockers |= vetoers
+        return blockers

@@ -1,0 +1,177 @@
+"""What the people of a debate have said and done, and what follows from it by the room's rules.
+
+It imports nothing from Parley. Whatever has to be traced is a made-up word that begins with "zq".
+"""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from typing import Literal, NamedTuple
+
+DISHES = ("curry", "risotto", "noodles")
+MAX_PASSES = 3
+
+
+def find_words(text: str) -> set[str]:
+    return set(re.findall(r"zq[a-z]+\d+", text))
+
+
+class Text(NamedTuple):
+    """What people agree to: a `dish` in the headline, a `word` in the decision, and a `price` among the facts."""
+
+    dish: str
+    word: str
+    price: int
+
+
+class Limit(NamedTuple):
+    """A hard limit against a dish. Its ID is a `word`. Unless it `is_certain`, its twin only doubts."""
+
+    word: str
+    dish: str
+    is_certain: bool
+
+
+class Answer(NamedTuple):
+    kind: Literal["agreed", "objected", "delegated"]
+    text: Text | None = None
+    is_veto: bool = False
+
+
+class Checked(NamedTuple):
+    """What a twin knew when it checked a text."""
+
+    rating: float | None
+    limits: frozenset[Limit]
+
+
+class Word(NamedTuple):
+    """A traced word. What is `private` is for its `person` alone, and what is `said` is for those who take part."""
+
+    kind: Literal["private", "said", "question", "text"]
+    person: str = ""
+
+
+@dataclass
+class Person:
+    """One person, and what their twin has done.
+
+    Attributes:
+        ratings: What their twin makes of each dish.
+        position: The word in their twin's position. Empty if it says nothing.
+        secret: The word in its note. Empty if it tells the mediator nothing, not even their limits.
+        is_possible: What they have said of a text, when they were asked about a limit.
+        checks: Their twin's checks of each text, oldest first.
+        has_missed_check: It failed the last time that it was asked for one.
+        read: The words in all drafts that it has checked.
+        noted: The limits that it knew when it last wrote its note.
+    """
+
+    ratings: dict[str, float | None] = field(default_factory=dict)
+    limits: frozenset[Limit] = frozenset()
+    position: str = ""
+    secret: str = ""
+    answer: Answer | None = None
+    is_possible: dict[tuple[Text, str], bool] = field(default_factory=dict)
+    checks: dict[Text, list[Checked]] = field(default_factory=dict)
+    has_missed_check: bool = False
+    read: set[str] = field(default_factory=set)
+    noted: frozenset[Limit] | None = None
+
+    @property
+    def is_outdated(self) -> bool:
+        return self.has_missed_check or self.noted != self.limits
+
+    def get_check(self, text: Text) -> Checked:
+        return self.checks.get(text, [Checked(None, frozenset())])[-1]
+
+    def find_response(self, text: Text | None) -> str:
+        """An agreement or an objection is about the text that was shown. Leaving it to the twin is about any."""
+        if self.answer and (self.answer.kind == "delegated" or self.answer.text == text):
+            return self.answer.kind
+        return "none"
+
+    def find_stance(self, text: Text) -> str:
+        """Their answer overrides their twin's rating, and an objector counts against until they answer again."""
+        if self.find_response(text) == "agreed":
+            return "for"
+        if self.answer and self.answer.kind == "objected":
+            return "against"
+        rating = self.get_check(text).rating
+        if rating is None:
+            return "unknown"
+        return "for" if rating >= 3 else "against" if rating < 2 else "neutral"
+
+    def is_barred(self, text: Text, limits: Collection[Limit]) -> bool:
+        """Whether a text breaks one of these limits. Only the answer that it is possible after all lifts one."""
+        bearing = [limit for limit in limits if limit.dish == text.dish]
+        return not all(self.is_possible.get((text, limit.word), not limit.is_certain) for limit in bearing)
+
+    def vetoes(self, text: Text) -> bool:
+        return self.answer == Answer("objected", text, is_veto=True) or self.is_barred(
+            text, self.get_check(text).limits
+        )
+
+    def doubts(self, text: Text) -> bool:
+        bearing = [limit for limit in self.get_check(text).limits if limit.dish == text.dish]
+        return any(not limit.is_certain and (text, limit.word) not in self.is_possible for limit in bearing)
+
+
+@dataclass
+class Group:
+    """The people, and the terms of their room.
+
+    Attributes:
+        seated: The participants.
+        removed: Who has lost their seat, but not their vetoes.
+        guests: Who is no member of the project, and has access only while seated.
+        expected: How many people the link is to bring, if the organiser has said so.
+        texts: All that the mediator or the planner has written, whether or not anybody has seen it.
+        withdrawn: The words that nobody may read any more.
+        declined: The words of the questions that people have refused to answer.
+        ids: The texts that twins have checked, by the ID that the room gave them.
+    """
+
+    people: dict[str, Person] = field(default_factory=dict)
+    seated: list[str] = field(default_factory=list)
+    removed: list[str] = field(default_factory=list)
+    guests: set[str] = field(default_factory=set)
+    is_plan: bool = False
+    is_poll: bool = False
+    waits: bool = True
+    admits_guests: bool = False
+    expected: int | None = None
+    stays_open: bool = False
+    texts: list[Text] = field(default_factory=list)
+    words: dict[str, Word] = field(default_factory=dict)
+    withdrawn: set[str] = field(default_factory=set)
+    declined: set[str] = field(default_factory=set)
+    ids: dict[str, Text] = field(default_factory=dict)
+
+    def coin(self, kind: Literal["private", "said", "question", "text"], person: str = "") -> str:
+        word = f"zq{kind}{len(self.words)}"
+        self.words[word] = Word(kind, person)
+        return word
+
+    def list_seated(self) -> list[Person]:
+        return [self.people[uid] for uid in self.seated]
+
+    def is_vetoed(self, text: Text) -> bool:
+        return any(self.people[uid].vetoes(text) for uid in (*self.seated, *self.removed))
+
+    def count(self, text: Text) -> Literal["undecided", "best guess", "decided"]:
+        """It is adopted if nobody vetoes it and more are for it than against. The unknown may make that a guess."""
+        stances = [person.find_stance(text) for person in self.list_seated()]
+        in_favour, against, unknown = map(stances.count, ("for", "against", "unknown"))
+        if self.is_vetoed(text) or in_favour <= against:
+            return "undecided"
+        return "decided" if in_favour > against + unknown else "best guess"
+
+    def is_agreed(self, text: Text) -> bool:
+        """Whether all have come, and each is for it, in person or through a twin to which they left it."""
+        if self.admits_guests and self.expected is None:
+            return False
+        if self.stays_open or self.is_vetoed(text) or len(self.seated) < (self.expected or 0):
+            return False
+        people = self.list_seated()
+        return all(person.find_response(text) != "none" and person.find_stance(text) == "for" for person in people)

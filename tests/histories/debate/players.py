@@ -1,0 +1,254 @@
+"""The scripted twins, and the mediator's scripted LLM. It is careless, so that the room has to keep the rules."""
+
+import json
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any, NamedTuple, override
+
+from parley.errors import LlmUnavailable, VoteError
+from parley.ports import ChatMessage
+from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.proposals import Breach, Check, Draft, Proposal, Verdict
+from parley.rooms.question import RoomQuestion
+from tests.fakes.debaters import Debater
+from tests.fakes.room_people import OPENED_AT
+from tests.histories.debate.model import DISHES, Checked, Group, Limit, Text, find_words
+
+type Json = dict[str, Any]
+
+DINNER_AT = OPENED_AT + timedelta(days=400)
+"""No history lasts so long."""
+
+
+def read_text(headline: str, decision: str, facts: Any) -> Text:
+    [word] = [word for word in find_words(decision) if word.startswith("zqtext")]
+    return Text(headline.split()[-1], word, int(facts.costs[0].price.amount))
+
+
+def write_facts(text: Text) -> Json:
+    meeting = {"label": "Dinner", "start": str(DINNER_AT), "end": str(DINNER_AT + timedelta(hours=2))}
+    return {
+        "meetings": [meeting],
+        "costs": [{"label": "Meal", "amount": text.price, "currency": "EUR", "per": "person"}],
+    }
+
+
+@dataclass
+class Weather:
+    """What goes wrong, or happens in the middle of a pass.
+
+    Attributes:
+        down: Whose twin does not answer.
+        interruption: Is awaited once, while the LLM answers the call after the next `calls`.
+    """
+
+    down: str | None = None
+    is_llm_down: bool = False
+    interruption: Callable[[], Awaitable[None]] | None = None
+    calls: int = 0
+
+    async def call_llm(self) -> None:
+        self.calls -= 1
+        if self.calls < 0 and (interruption := self.interruption):
+            self.interruption = None
+            await interruption()
+
+
+class Twin(Debater):
+    """Answers from its person in the model, and notes there what it knew. It strikes a line that gives a cause."""
+
+    def __init__(self, person: str, group: Group, weather: Weather) -> None:
+        super().__init__(person)
+        self._group = group
+        self._own = group.people[person]
+        self._weather = weather
+
+    @override
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
+        self._enter("position")
+        own = self._own
+        opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.digest_limits())
+        if own.secret:
+            secret = Source(id=own.secret, text=f"Has a matter called {own.secret}")
+            opening = opening.replace(note=(secret, *map(_word_limit, sorted(own.limits))))
+        own.noted = own.limits
+        if self._weather.is_llm_down:
+            return opening.replace(llm_failure="unavailable")
+        return opening.replace(position=self._speak("I like"))
+
+    @override
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        self._enter("answer")
+        answer = self._speak("I know")
+        return [answer.replace(replies_to=asked[0].id)] if answer else []
+
+    @override
+    async def write_objection(self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]) -> Any:
+        self._enter("objection")
+        return self._speak("I would rather have")
+
+    @override
+    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+        own = self._own
+        own.has_missed_check = self._weather.is_llm_down or self._weather.down == self.person
+        self._enter("check")
+        verdict = Verdict(person=self.person, limits_digest=await self.digest_limits(), booking_version=0)
+        if self._weather.is_llm_down:
+            return Check(verdict=verdict.replace(llm_failure="unavailable"))
+
+        lines = draft.list_lines(question)
+        own.read |= find_words(" ".join(lines))
+        secrets = find_words(" ".join([own.secret, *draft.confided]))
+        struck = [number for number, line in enumerate(lines, 1) if "because" in line and find_words(line) & secrets]
+        check = self._judge(verdict, draft.proposal) if draft.proposal else Check(verdict=verdict)
+        await self._weather.call_llm()
+        return check.replace(struck=struck)
+
+    def _judge(self, verdict: Verdict, proposal: Proposal) -> Check:
+        own = self._own
+        resolution = proposal.resolution
+        text = read_text(resolution.headline, resolution.decision, resolution.facts)
+        self._group.ids[resolution.id] = text
+        own.checks.setdefault(text, []).append(Checked(own.ratings[text.dish], own.limits))
+
+        bearing = [limit for limit in sorted(own.limits) if limit.dish == text.dish]
+        verdict = verdict.replace(
+            rating=own.ratings[text.dish],
+            vetoes=[Breach(evidence_id=limit.word, lines=(1,)) for limit in bearing if limit.is_certain],
+            doubts=[Breach(evidence_id=limit.word, lines=(1,)) for limit in bearing if not limit.is_certain],
+        )
+        entries = [_word_limit(limit) for limit in bearing if limit.is_certain and own.secret]
+        if verdict.is_against and own.position:
+            entries.append(Source(id=own.position, text=f"Prefers {own.position}", is_open=True))
+        return Check(verdict=verdict.replace(against=[entry.id for entry in entries]), entries=entries)
+
+    @override
+    async def digest_limits(self) -> str:
+        self._enter("digest")
+        return str(sorted(self._own.limits))
+
+    def _speak(self, opening: str) -> Message | None:
+        word = self._own.position
+        return Message(id="", person=self.person, text=f"{opening} {word}.", sources=(word,)) if word else None
+
+    @override
+    def _enter(self, step: str) -> None:
+        if self._weather.down == self.person:
+            raise VoteError("the twin's host is down")
+
+
+def _word_limit(limit: Limit) -> Source:
+    return Source(id=limit.word, text=f"Cannot eat {limit.dish} {limit.word}")
+
+
+class Intent(NamedTuple):
+    """One move of the mediator.
+
+    Attributes:
+        does: `keep` the decision, `change` the dish, `reprice` it, go `back` to its first, `wait`, `ask twins` or `fail`.
+        asks: The index of the member whom it asks in private, whether or not it may.
+        leaks: Where it gives a confidence as a cause, or `copies` them all.
+    """
+
+    does: str = "keep"
+    dish: str = DISHES[0]
+    asks: int | None = None
+    leaks: str = ""
+
+
+@dataclass
+class MediatorModel:
+    """A `ChatModel` that follows its `intents`. Without one it keeps its decision, or takes the next dish if it must.
+
+    Its explanations and questions repeat all that it has heard in the debate.
+
+    Attributes:
+        read: The words in its prompts, and whether each prompt was for open questions.
+        informants: For each word that it wrote, whose confidences it had before it.
+        has_failed: The last answer that it gave was unusable.
+    """
+
+    group: Group
+    weather: Weather
+    intents: list[Intent] = field(default_factory=list)
+    read: list[tuple[set[str], bool]] = field(default_factory=list)
+    informants: dict[str, set[str]] = field(default_factory=dict)
+    has_failed: bool = False
+    _questions: dict[str, str] = field(default_factory=dict)
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
+        if self.weather.is_llm_down:
+            raise LlmUnavailable("The LLM is down.")
+        prompt = messages[1].content
+        self.read.append((find_words(prompt) & self.group.withdrawn, False))
+        if schema.__name__ == "OpenQuestions":
+            self.read.append((find_words(prompt), True))
+            answer = {"questions": [{"text": "What else?"}]}
+        elif schema.__name__ == "WrittenFacts":
+            answer = write_facts(next(text for text in self.group.texts if text.word in find_words(prompt)))
+        elif len(messages) > 2 and self.has_failed:  # It is asked for a repair.
+            answer = {}
+        else:
+            data = json.loads(prompt)
+            answer = self._move(data, self.intents.pop(0) if self.intents else Intent())
+            for word in find_words(str(answer)):
+                self.informants.setdefault(word, set(map(str.lower, data.get("in_confidence", ()))))
+        await self.weather.call_llm()
+        return json.dumps(answer)
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        yield await self.complete(messages)
+
+    def _move(self, data: Json, intent: Intent) -> Json:
+        self.has_failed = intent.does == "fail"
+        if self.has_failed:
+            return {}
+        if intent.does == "ask twins":
+            return {"ask_twins": [{"text": f"Who knows of {self.group.coin('private')}?"}]}
+
+        heard = " ".join(sorted(word for word in find_words(str(data.get("debate"))) if word.startswith("zqsaid")))
+        confidences = [line for lines in data.get("in_confidence", {}).values() for line in lines]
+        secrets = [line.removeprefix("Wrote to you: ") for line in confidences if line.startswith(("Has a", "Wrote"))]
+        cause = f"That is because of {' '.join(sorted(find_words(str(secrets))))}." if secrets else ""
+
+        questions = []
+        if intent.asks is not None or intent.does == "wait":
+            member = data["members"][(intent.asks or 0) % len(data["members"])]
+            questions.append(
+                self._ask(member, f"{heard[-99:].partition(' ')[2]} {cause * (intent.leaks == 'question')}")
+            )
+        if intent.does == "wait":
+            return {"ask_people": questions}
+
+        explanation = ["It suits most.", f"We heard: {heard}", cause * (intent.leaks == "explanation")]
+        explanation += secrets * (intent.leaks == "copies")
+        answer = {"explanation": "\n".join(explanation), "ask_people": questions}
+        if intent.does == "keep" and "standing_proposal" in data and "setback" not in data:
+            return answer | {"keeps_decision": True}
+
+        leak = cause * (intent.leaks == "decision")
+        text = self._choose(data, intent, is_new=bool(leak))
+        decision = f"We order from {text.word}.\n{leak}"
+        return answer | {"headline": f"We have {text.dish}", "decision": decision, "facts": write_facts(text)}
+
+    def _choose(self, data: Json, intent: Intent, *, is_new: bool) -> Text:
+        texts = self.group.texts
+        usable = [text for text in texts if text.word not in self.group.withdrawn]
+        if usable and intent.does == "back" and not is_new:
+            return usable[0]
+        if usable and intent.does == "reprice" and not is_new:
+            texts.append(usable[-1]._replace(price=usable[-1].price + 1))
+            return texts[-1]
+
+        is_forced = intent.does == "keep" and "setback" in data
+        dish = DISHES[(DISHES.index(texts[-1].dish) + 1) % len(DISHES)] if is_forced else intent.dish
+        texts.append(Text(dish, self.group.coin("text"), 12))
+        return texts[-1]
+
+    def _ask(self, member: str, addition: str) -> Json:
+        """Ask a new question, unless the member has refused one. Then ask that again."""
+        word = self._questions.get(member)
+        if word not in self.group.declined:
+            word = self._questions[member] = self.group.coin("question", member.lower())
+        return {"member": member, "text": f"May I tell them? {addition}", "sentence": f"I can bring {word}."}

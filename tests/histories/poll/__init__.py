@@ -1,0 +1,1 @@
+"""Histories of a poll, with real twins and no LLM."""
