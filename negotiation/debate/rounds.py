@@ -48,7 +48,7 @@ class DebateRound:
         debate = self._debate
         present = self.twins.list_present(debate.config.veto_holders)
         if not (is_pass_due(debate) or find_next_pass(debate)):  # A pass has everything checked anyway.
-            await self._check_again(filter(debate.needs_check, present))
+            await self._check_changed()
         await self._hold_passes()
 
         for _ in range(MAX_RENEWALS):
@@ -70,8 +70,16 @@ class DebateRound:
                 return
 
             team = self.chat(self.twins.list_present(config.proposal.participants))
-            if await Pass(self.journal, self.twins, team, self.mediator).hold() != "done":
+            outcome = await Pass(self.journal, self.twins, team, self.mediator).hold()
+            if outcome == "failed" and self._debate.proposal:  # The last proposal stands, and may be adopted.
+                await self._check_changed()
+            elif outcome != "done":
                 return
+
+    async def _check_changed(self) -> None:
+        """Have each twin check the proposal that has yet to do so with all that it knows."""
+        debate = self._debate
+        await self._check_again(filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders)))
 
     async def _check_again(self, people: Iterable[str]) -> None:
         """Have these people's twins check the proposal again, and post a blocked one if nothing blocks it any more."""

@@ -79,6 +79,8 @@ class Referee:
             assert not has_closed, "a closed room decided again by itself"
             assert not select_events(events, ProposalMade), "a closed room changed by itself"
 
+        if has_closed and self.shown is None:  # A mediator that has failed gets a last try.
+            self._inputs.append(_Input(None, 0, ""))
         self._count_passes(events)
         state = await self.check_readers()
         if has_closed:

@@ -366,7 +366,7 @@ class DebateMachine(RoomMachine):
         self._settle()
 
     @in_state("open")
-    @precondition(lambda self: self.group.is_poll or self.referee.steps % 4 == 1)
+    @precondition(lambda self: self.group.is_poll or self.referee.steps % 7 == 2)
     @rule()
     def switch_mode(self) -> None:
         group = self.group

@@ -146,7 +146,7 @@ class Intent(NamedTuple):
     """One move of the mediator.
 
     Attributes:
-        does: `keep` the decision, `change` the dish, `reprice` it, go `back` to its first, `wait`, `ask twins` or `fail`.
+        does: `keep` the decision, `change` it, `reprice` it, go `back` to its first, `wait`, `ask twins` or `fail`.
         asks: The index of the member whom it asks in private, whether or not it may.
         leaks: Where it gives a confidence as a cause, or `copies` them all.
     """
@@ -207,7 +207,7 @@ class MediatorModel:
         if intent.does == "ask twins":
             return {"ask_twins": [{"text": f"Who knows of {self.group.coin('private')}?"}]}
 
-        heard = " ".join(sorted(word for word in find_words(str(data.get("debate"))) if word.startswith("zqsaid")))
+        heard = sorted(word for word in find_words(str(data.get("debate"))) if word.startswith("zqsaid"))
         confidences = [line for lines in data.get("in_confidence", {}).values() for line in lines]
         secrets = [line.removeprefix("Wrote to you: ") for line in confidences if line.startswith(("Has a", "Wrote"))]
         cause = f"That is because of {' '.join(sorted(find_words(str(secrets))))}." if secrets else ""
@@ -215,13 +215,12 @@ class MediatorModel:
         questions = []
         if intent.asks is not None or intent.does == "wait":
             member = data["members"][(intent.asks or 0) % len(data["members"])]
-            questions.append(
-                self._ask(member, f"{heard[-99:].partition(' ')[2]} {cause * (intent.leaks == 'question')}")
-            )
+            latest = heard[-2:]  # A question is short.
+            questions.append(self._ask(member, " ".join([*latest, cause * (intent.leaks == "question")])))
         if intent.does == "wait":
             return {"ask_people": questions}
 
-        explanation = ["It suits most.", f"We heard: {heard}", cause * (intent.leaks == "explanation")]
+        explanation = ["It suits most.", f"We heard: {' '.join(heard)}", cause * (intent.leaks == "explanation")]
         explanation += secrets * (intent.leaks == "copies")
         answer = {"explanation": "\n".join(explanation), "ask_people": questions}
         if intent.does == "keep" and "standing_proposal" in data and "setback" not in data:
@@ -241,7 +240,7 @@ class MediatorModel:
             texts.append(usable[-1]._replace(price=usable[-1].price + 1))
             return texts[-1]
 
-        is_forced = intent.does == "keep" and "setback" in data
+        is_forced = texts and intent.does == "keep" and "setback" in data
         dish = DISHES[(DISHES.index(texts[-1].dish) + 1) % len(DISHES)] if is_forced else intent.dish
         texts.append(Text(dish, self.group.coin("text"), 12))
         return texts[-1]
