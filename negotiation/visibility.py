@@ -298,6 +298,7 @@ class Visibility:
         ineligible = [part for part in shared if part.id not in hidden and self._shows_label(part.label)]
         offers = [offer for offer in result.best_attended if offer.option not in hidden]
         own = [question for question in result.questions if question.person == self.reader.person and not hidden]
+        own = [question for question in own if question.id not in self.history.list_hidden_questions()]
 
         return PublicResult(
             round=record.number,

@@ -1,23 +1,54 @@
-"""Puts defects in, to show that the machine finds them. Each function returns a patch."""
+"""Defects to plant, to show that the machines find them. Each gives a patch."""
 
+from collections.abc import Callable
 from contextlib import AbstractContextManager
+from dataclasses import replace
+from functools import partial
 from typing import Any
-from unittest.mock import patch
+from unittest.mock import AsyncMock, patch
 
+from negotiation.conversation import Conversation
+from negotiation.debate import count, mediator_llm
+from negotiation.debate.rounds import DebateRound
 from negotiation.people.consent import IssueDiff
+from parley.identity import derive_id
+from parley.rooms.proposals import Resolution
+
+_find_stance = count.find_stance
+_read_private_questions = mediator_llm._read_private_questions
+_add = Conversation._add
 
 
-def _forget_vetoes_of_absent_twins() -> AbstractContextManager[Any]:
-    """Plant a defect: a twin that misses a ballot loses the vetoes of its last one."""
-    return patch("negotiation.tally.recall_ballot", lambda *_: None)
+def _identify_by_words(resolution: Resolution) -> Resolution:
+    return resolution.replace(id=derive_id("resolution", resolution.headline, resolution.decision).hex)
 
 
-def _forget_vetoes_with_their_options() -> AbstractContextManager[Any]:
-    """Plant a defect: removing an option and adding it again lifts a person's veto."""
-    return patch.object(IssueDiff, "list_heirs", lambda *_: [])
+def _forget_earlier_objections(debate: Any, person: str) -> str:
+    has_earlier = person in debate.answers and count.find_response(debate, person) == "none"
+    return "for" if has_earlier else _find_stance(debate, person)
 
 
-DEFECTS = {
-    "absence-lifts-veto": _forget_vetoes_of_absent_twins,
-    "adding-again-lifts-veto": _forget_vetoes_with_their_options,
+def _ask_anybody(briefing: Any, asked: Any) -> Any:
+    return _read_private_questions(replace(briefing, may_ask=briefing.question.participants), asked)
+
+
+def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) -> None:
+    _add(conversation, to, replace(contribution, is_derived=False))
+
+
+DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
+    # Polls
+    "absence-lifts-veto": partial(patch, "negotiation.tally.recall_ballot", lambda *_: None),
+    "adding-again-lifts-veto": partial(patch.object, IssueDiff, "list_heirs", lambda *_: []),
+    # Debates
+    "agreement-ignores-facts": partial(patch.object, Resolution, "identify", _identify_by_words),
+    "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
+    "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
+    "passes-are-unlimited": partial(patch, "negotiation.debate.schedule.MAX_PASSES", 99),
+    "questions-pile-up": partial(patch.object, mediator_llm, "_read_private_questions", _ask_anybody),
+    "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
+    "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),
+    "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_setback", lambda *_: None),
+    "withdrawal-spares-the-mediator": partial(patch.object, Conversation, "_add", _add_as_underived),
+    "retry-counts-twice": partial(patch, "negotiation.rooms.find_original", lambda *_: None),
 }

@@ -34,6 +34,7 @@ class Referee:
     Attributes:
         shown: The proposal that those who take part can read.
         closes_at: The deadline, if the room is open and waits.
+        earlier: Who was there before this step. A newcomer's twin checks only in the next round.
         may_reopen: Somebody has asked the closed room to count again.
         must_close: The organiser has asked the open room to close.
         seen: What this history has reached, for the report.
@@ -53,6 +54,7 @@ class Referee:
         self.adopted = set[str]()
         self._posted = set[str]()
         self._asked = set[str]()
+        self.earlier = set[str]()
         self._outdated = set[str]()  # whose notes or checks may have lacked something since the last step
         self._status = "open"
         self._version = self._closings = 0
@@ -99,6 +101,7 @@ class Referee:
         self._status, self._version, self._closings = history.status, history.version, len(history.closings)
         self.may_reopen = self.must_close = False
         self._outdated = {uid for uid in group.seated if group.people[uid].is_outdated}
+        self.earlier = set(group.people)
         self.steps += 1
 
     # Passes
@@ -327,14 +330,14 @@ class Referee:
     def _check_was_read(self, word: str, skipped: str = "") -> None:
         """Check that each twin whose note the mediator has read has checked these words of the mediator."""
         for uid in self._system.mediator.informants[word] - {skipped}:
-            assert word in self._group.people[uid].read or uid not in self._group.seated, f"{word} is unchecked"
+            assert word in self._group.people[uid].read, f"{word} is unchecked"
 
     def _list_blockers(self, word: str) -> set[str]:
         """Return whose twin has vetoed the text with this word in every check. None has, if any version passed."""
         blockers = set()
         for text in filter(lambda text: text.word == word, self._group.texts):
             vetoers = set()
-            for uid in (*self._group.seated, *self._group.removed):
+            for uid in self.earlier.intersection([*self._group.seated, *self._group.removed]):
                 person = self._group.people[uid]
                 if text in person.checks and all(person.is_barred(text, old.limits) for old in person.checks[text]):
                     vetoers.add(uid)

@@ -101,6 +101,7 @@ class DebateMachine(RoomMachine):
         plan = self._write_plan(DISHES[0]) if group.is_plan else None
         self._run(self.system.open(plan, lists_options=lists_options))
         self.referee.seen.add(f"opened: {kind}")
+        self.referee.earlier = set(group.seated)
         self._settle()
 
     # People decide
@@ -380,6 +381,7 @@ class DebateMachine(RoomMachine):
         self._settle()
 
     @in_state("open")
+    @precondition(lambda self: self.referee.steps > 3)
     @rule(during=_DURING)
     def close(self, during: int | None = None) -> None:
         async def act() -> None:

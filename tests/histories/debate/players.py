@@ -218,6 +218,8 @@ class MediatorModel:
             latest = heard[-2:]  # A question is short.
             questions.append(self._ask(member, " ".join([*latest, cause * (intent.leaks == "question")])))
         if intent.does == "wait":
+            if data.get("may_wait_for_answers") and find_words(str(questions)) & self.group.declined:
+                self.intents.insert(0, intent)  # It insists for as long as it may.
             return {"ask_people": questions}
 
         explanation = ["It suits most.", f"We heard: {' '.join(heard)}", cause * (intent.leaks == "explanation")]
