@@ -217,7 +217,10 @@ class Pass:
         return await review_move(debate, self.twins, briefing, move)
 
     async def _brief(self, failed: Proposal | None = None) -> Briefing:
-        """Gather all that the mediator may read. The free times include those on the days of a `failed` proposal."""
+        """Gather all that the mediator may read, which is no confidence of somebody whose twin cannot check its text.
+
+        The free times include those on the days of a `failed` proposal.
+        """
         await self._stop_if_withdrawn()
         debate = self._debate
         history = debate.history
@@ -236,8 +239,8 @@ class Pass:
             now=now,
             project=self.twins.briefing,
             advice=await compute_advice(history, self.twins, now, meetings),
-            notes={person: debate.get_note(person) for person in _list_noted(debate)},
-            confided={person: _list_confided(debate, person) for person in seated},
+            notes={person: debate.get_note(person) for person in self.twins.list_present(_list_noted(debate))},
+            confided={person: _list_confided(debate, person) for person in self.twins.list_present(seated)},
             standing=debate.proposal,
             setback=find_setback(debate, debate.proposal, checks) if debate.proposal else None,
             may_ask_twins=is_small,
@@ -323,10 +326,15 @@ class Pass:
         return "done"
 
     async def _stop_if_withdrawn(self) -> None:
-        """Raise RoundSuperseded if words have been hidden since the round began. The text in hand may repeat them."""
+        """Raise RoundSuperseded if words have been hidden since the round began, or somebody has gone.
+
+        The text in hand may repeat those words, or expose a person whose twin would no longer check it.
+        """
         await self.journal.catch_up()
         history = self.journal.history
-        if history.conversation.has_hidden_since(history.current.input_version):
+        began_with = history.get_config(history.current).proposal.participants
+        gone = set(began_with).difference(history.get_config().proposal.participants)
+        if gone or history.conversation.has_hidden_since(history.current.input_version):
             raise RoundSuperseded
 
 

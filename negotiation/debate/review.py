@@ -39,9 +39,14 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft)
     question = debate.config.proposal.replace(messages=list_heard(debate.history), briefing=twins.briefing)
     draft = draft.replace(confided=[said.text for said in debate.list_confided(person)])
     check = await twins.try_call(person, lambda twin: twin.check_proposal(question, draft))
-    if check is None:
-        return Check(verdict=Verdict(person=person, llm_failure="failed"))
-    return check.replace(verdict=check.verdict.replace(person=person))  # No twin can speak for another.
+    check = check or Check(verdict=Verdict(person=person, llm_failure="failed"))
+    verdict = check.verdict.replace(person=person)  # No twin can speak for another.
+
+    before = debate.recall_verdict(person, draft.proposal) if draft.proposal else None
+    if verdict.llm_failure and before:  # No veto is lost to a timeout.
+        vetoes = dict.fromkeys((*before.vetoes, *verdict.vetoes))
+        verdict = before.replace(vetoes=tuple(vetoes), llm_failure=verdict.llm_failure)
+    return check.replace(verdict=verdict)
 
 
 async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Move) -> Review:

@@ -20,7 +20,7 @@ from negotiation.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import AgreementLesson
-from parley.rooms.proposals import Check, Draft
+from parley.rooms.proposals import Draft
 from parley.rooms.results import Result
 
 
@@ -89,25 +89,20 @@ class DebateRound:
 
         async def ask(person: str) -> None:
             check = await ask_for_check(debate, self.twins, person, Draft(proposal=debate.checked))
-            before = debate.get_verdict(person)
-            if check.verdict.llm_failure and before:  # No veto is lost to a timeout.
-                vetoes = dict.fromkeys((*before.vetoes, *check.verdict.vetoes))
-                check = Check(verdict=before.replace(vetoes=tuple(vetoes), llm_failure=check.verdict.llm_failure))
             await self.journal.write(*build_check_events({person: check}))
 
         await run_together(map(ask, people))
 
         after = self._debate
         if after.blocked and not is_vetoed(after):
-            verdicts = build_check_events(after.recall_checks())
             post = MessageWritten(message=announce(after.blocked))
-            await self.journal.write(ProposalMade(proposal=after.blocked), *verdicts, post)
+            await self.journal.write(ProposalMade(proposal=after.blocked), post)
 
     async def _is_outdated(self, person: str) -> bool:
         """Return whether a twin's verdict may lack a hard limit. One that has failed makes the result provisional."""
         debate = self._debate
         verdict = debate.get_verdict(person)
-        if debate.proposal is None or (verdict and verdict.llm_failure):
+        if debate.checked is None or (verdict and verdict.llm_failure):
             return False
         digest = await self.twins.try_call(person, lambda twin: twin.digest_limits())
         return verdict is None or digest != verdict.limits_digest

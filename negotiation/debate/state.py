@@ -87,7 +87,8 @@ class Debate:
         self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
         self._edited = 0
         self._positions: dict[str, int] = {}
-        self._verdicts: dict[str, _Known[Verdict]] = {}
+        self._verdicts_by_text: dict[str, dict[str, _Known[Verdict]]] = {}  # by the ID of the resolution
+        self._verdicts: dict[str, _Known[Verdict]] = {}  # those on the latest
         self._extensions: list[_Known[NoteExtended]] = []
         self._limit_answers: dict[str, LimitAnswered] = {}
 
@@ -106,6 +107,11 @@ class Debate:
             return None
         verdict = self._verdicts[person].content
         return self.correct(verdict, self.checked) if self.checked else verdict
+
+    def recall_verdict(self, person: str, proposal: Proposal) -> Verdict | None:
+        """Return a twin's last verdict on a proposal with this very resolution, whenever that was made."""
+        known = self._verdicts_by_text.get(proposal.resolution.id, {}).get(person)
+        return known.content if known else None
 
     def list_verdicts(self) -> list[Verdict]:
         """Return the verdicts of those whose vetoes count."""
@@ -203,17 +209,21 @@ class Debate:
             case NoteExtended() as extension if not is_hidden:
                 self._extensions.append(_Known(extension, self._input_version))
             case ProposalMade() as made:
-                self._record_proposal(None if is_hidden else made.proposal, is_blocked=made.is_blocked)
+                self._record_proposal(made, stored.version, is_hidden=is_hidden)
             case VerdictGiven(verdict=verdict):
                 self._record_verdict(verdict, stored.version)
             case PersonAsked(question=question) if question and not is_hidden:
                 self.questions[question.id] = question
 
-    def _record_proposal(self, proposal: Proposal | None, *, is_blocked: bool) -> None:
-        """Put a proposal, or none, in the place of the last one."""
-        self.proposal = None if is_blocked else proposal
-        self.blocked = proposal if is_blocked else None
-        self._verdicts = {}
+    def _record_proposal(self, made: ProposalMade, version: int, *, is_hidden: bool) -> None:
+        """Put a proposal, or none, in the place of the last one. A twin's verdict on it holds until its next."""
+        proposal = None if is_hidden else made.proposal
+        self.proposal = None if made.is_blocked else proposal
+        self.blocked = proposal if made.is_blocked else None
+        self._verdicts = self._verdicts_by_text.setdefault(made.proposal.resolution.id, {}) if made.proposal else {}
+        if not self._running:  # It was blocked until now, so those who are against it have yet to object.
+            self.turned |= {person: version for person, known in self._verdicts.items() if known.content.is_against}
+
         self.has_news = False
         if self.proposal:
             if self.versions and self.versions[-1].resolution.id == self.proposal.resolution.id:

@@ -35,7 +35,7 @@ def open_room(kind: str = "waits", person: Any = FRANK, **terms: Any) -> Iterato
 def test_a_proposal_that_outlasts_a_failed_pass_is_checked_again() -> None:
     with open_room() as room:
         room.comment(who=0, pauses=False)
-        room.add_limit(who=1, dish="curry", intents=[Intent("fail")])
+        room.add_limit(who=1, dish="curry", intents=[Intent("fail")] * 2)
         room.wait(minutes=1)
         assert room.group.is_vetoed(room.referee.shown)
 
@@ -59,7 +59,7 @@ def test_a_veto_outlasts_a_pass_that_its_twin_misses(kind: str) -> None:
         room.fail_or_recover("twin", who=0)
         room.request_pass(intents=[Intent("back")])
         room.close()
-        assert not room.referee.adopted
+        assert room.group.texts[0].word not in room.referee.adopted
 
 
 def test_the_veto_of_a_removed_guest_outlasts_a_pass() -> None:
@@ -71,7 +71,7 @@ def test_the_veto_of_a_removed_guest_outlasts_a_pass() -> None:
         room.depart(who=3, how="removed")
         room.request_pass(intents=[Intent("back")])
         room.close()
-        assert not room.referee.adopted
+        assert room.group.texts[0].word not in room.referee.adopted
 
 
 def test_no_room_gives_up_for_a_limit_that_has_ended() -> None:
@@ -117,7 +117,8 @@ def withdraw_a_comment(room: DebateMachine) -> None:
 
 def propose_what_is_vetoed(room: DebateMachine) -> None:
     room.add_limit(who=0, dish="noodles")
-    room.request_pass(intents=[Intent("change", "noodles")] * 2)
+    room.request_pass(intents=[Intent("change", "noodles")] * 4)
+    room.wait(minutes=1)
 
 
 def leak(where: str) -> Callable[[DebateMachine], None]:

@@ -322,7 +322,9 @@ class Referee:
         if kind == "text" and not group.is_plan and word not in self._posted:
             self._check_was_read(word)
             vetoers = self._list_blockers(word)
-            assert not vetoers or reader.person in vetoers, f"{reader.person} reads {word}, which is blocked"
+            assert not vetoers or self._has_blocked(reader.person, word), (
+                f"{reader.person} reads {word}, which is blocked"
+            )
             self.seen.add("a blocked text was shown to its vetoer" if vetoers else "a text was posted")
             if not vetoers:
                 self._posted.add(word)
@@ -332,12 +334,16 @@ class Referee:
         for uid in self._system.mediator.informants[word] - {skipped}:
             assert word in self._group.people[uid].read, f"{word} is unchecked"
 
+    def _has_blocked(self, uid: str, word: str) -> bool:
+        checks = [(text, old) for text, olds in self._group.people[uid].checks.items() for old in olds]
+        return any(text.word == word and text.dish == limit.dish for text, old in checks for limit in old.limits)
+
     def _list_blockers(self, word: str) -> set[str]:
         """Return whose twin has vetoed the text with this word in every check. None has, if any version passed."""
         blockers = set()
         for text in filter(lambda text: text.word == word, self._group.texts):
             vetoers = set()
-            for uid in self.earlier.intersection([*self._group.seated, *self._group.removed]):
+            for uid in self.earlier.intersection(self._group.seated):
                 person = self._group.people[uid]
                 if text in person.checks and all(person.is_barred(text, old.limits) for old in person.checks[text]):
                     vetoers.add(uid)
