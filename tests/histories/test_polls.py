@@ -8,6 +8,7 @@ import pytest
 from tests.histories.defects import DEFECTS
 from tests.histories.poll.machine import PollMachine
 
+WITH_LINK = {"wait_for_people": True, "admits_guests": True}
 FOR_CURRY = ("yes", "if_need_be", "no")
 
 
@@ -21,7 +22,7 @@ def open_room(topic: str = "dish", size: int = 2, missing: int | None = None) ->
     """Yield an open room whose first person has a limit against the first option."""
     room = PollMachine()
     try:
-        room.open(topic=topic, size=size, missing=missing, terms={"wait_for_people": True}, limits=[(0, 0, False)])
+        room.open(topic=topic, size=size, missing=missing, terms=WITH_LINK, limits=[(0, 0, False)])
         yield room
     finally:
         room.teardown()

@@ -152,12 +152,18 @@ class Referee:
         assert now <= self._opened_at + timedelta(days=3, seconds=1), "the room outlasted its deadline"
         for item in group.items:
             assert not (item.is_time and self._opened_at < item.hazard <= now), "the room outlasted an option"
-        if self.expected and not self._closings and len(group.seated) + self.departures >= self.expected:
+        if not self._closings and self._has_everybody(len(group.seated)):
             is_asking = any(question.is_binding for question in self._history.list_open_questions())
             lead = self.find_lead()
             assert is_asking or not all(group.has_answered(uid, lead) for uid in group.seated), (
                 "the room waits for nobody"
             )
+
+    def _has_everybody(self, number: int) -> bool:
+        """Whether so many people are all that the room waits for. A link without a number may always bring more."""
+        if self.expected:
+            return number + self.departures >= self.expected
+        return number == len(self._group.seated) and not self._history.opening.proposal.admits_guests
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """Check that a room closes only for a reason, and decides if it can."""
@@ -173,8 +179,7 @@ class Referee:
         elif reason == "answered" and not self._is_decision_unchanged(result):
             lead = self.find_lead()
             answered = [uid for uid in group.seated if group.people[uid].may_have_answered(lead)]
-            assert self.expected, "closed before all answered"
-            assert len(answered) + self.departures >= self.expected, "closed before all answered"
+            assert self._has_everybody(len(answered)), "closed before all answered"
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:

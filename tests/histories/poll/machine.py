@@ -59,6 +59,7 @@ _TERMS = st.fixed_dictionaries(
     {
         "wait_for_people": st.sampled_from([True, True, False]),
         "confirm": st.sampled_from([False] * 7 + [True]),
+        "admits_guests": st.booleans(),
         "secret": st.sampled_from([False, False, True]),
     }
 )
