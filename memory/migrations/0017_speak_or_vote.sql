@@ -1,7 +1,18 @@
 -- "Show me first" is gone. Whoever had it now speaks, but from nothing until they release a source again.
 
--- The last mode of each twin in each project. It was the default with sign-in, which the database does not record. So
--- a twin without a choice counts as having had it, unless it has spoken in that project.
+-- It was the default only with sign-in, which the database does not record. The latest position of a twin without a choice
+-- shows what the default was. If there is none, or anybody has signed in, it counts as "Show me first".
+CREATE TEMPORARY TABLE default_mode ON COMMIT DROP AS
+SELECT coalesce((
+    SELECT written.payload #>> '{opening,mode}'
+    FROM event written JOIN room USING (stream) JOIN person ON uid = written.payload #>> '{opening,person}'
+    WHERE written.kind = 'position' AND written.payload #>> '{opening,mode}' <> 'only_vote'
+      AND NOT EXISTS (SELECT FROM browser_session)
+      AND (uid, room.project) NOT IN (
+        SELECT split_part(stream, '/', 2), payload #>> '{change,project}' FROM event WHERE kind = 'consent_changed')
+    ORDER BY written.ordinal DESC LIMIT 1), 'show_me_first') AS mode;
+
+-- The last mode of each twin in each project in which it has a choice or has spoken.
 CREATE TEMPORARY TABLE last_mode ON COMMIT DROP AS
 SELECT DISTINCT ON (stream, project) stream, project, mode
 FROM (
@@ -16,7 +27,7 @@ FROM (
 ORDER BY stream, project, version DESC;
 
 CREATE FUNCTION pg_temp.had_to_show(twin text, place text) RETURNS boolean LANGUAGE sql
-RETURN NOT EXISTS (SELECT FROM last_mode WHERE stream = twin AND project = place AND mode <> 'show_me_first');
+RETURN coalesce((SELECT mode FROM last_mode WHERE stream = twin AND project = place), (SELECT mode FROM default_mode)) = 'show_me_first';
 
 -- Their releases allowed nothing to be posted unseen. Refusals stay.
 UPDATE event e SET payload = jsonb_set(e.payload, '{projects}', coalesce((
@@ -47,9 +58,8 @@ WHERE e.kind = 'disclosure_withdrawn' AND e.payload -> 'allowed' <> '{}';
 
 DELETE FROM snapshot;
 
--- Rooms lose the positions that were not posted. One that its person sent is an event of its own, and stays.
-UPDATE event
-SET payload = jsonb_set(payload, '{opening}', (payload -> 'opening') - 'position' - 'red_lines' || '{"mode": "speak_for_me"}')
+-- A position that was not sent stays unposted. The mediator has read it, so its withdrawal must still hide what followed.
+UPDATE event SET payload = jsonb_set(payload, '{opening,mode}', '"only_vote"')
 WHERE kind = 'position' AND payload #>> '{opening,mode}' = 'show_me_first';
 
 -- A trigger copies this into the index of rooms.

@@ -229,3 +229,30 @@ async def test_whoever_had_show_me_first_has_released_nothing(conninfo: str, mig
             choose("spoken", "speak_for_me"),
             release("diary", spoken=True, refused=False),
         ]
+
+
+@pytest.mark.parametrize(("default", "released"), [("speak_for_me", {"club": True}), ("show_me_first", {})])
+async def test_a_twin_without_a_choice_keeps_its_releases_if_speaking_was_the_default(
+    conninfo: str, migrations: Path, default: str, released: dict[str, bool]
+) -> None:
+    """Ana's twin has never been in a room. Ben has made no choice either, so his twin's position shows the default."""
+    asked = {"project": "other", "id": "a", "participants": ["ben"], "issues": []}
+    events = [
+        ("room/a", 1, "opened", {"config": {"proposal": asked}}),
+        ("room/a", 2, "position", {"opening": {"person": "ben", "mode": default}}),
+        ("twin/ana", 1, "release_changed", {"source": "diary", "projects": {"club": True}}),
+    ]
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("*.sql"))[:16]:
+            connection.execute(file.read_bytes())
+        connection.execute("""
+            INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ben', 'Ben', 'UTC', '');
+            INSERT INTO stream VALUES ('room/a', 2, ''), ('twin/ana', 1, '');
+        """)
+        for stream, version, kind, payload in events:
+            insert = "INSERT INTO event VALUES (%s, %s, gen_random_uuid(), %s, %s, now(), now(), '', %s)"
+            connection.execute(insert, [stream, version, kind, version, Jsonb(payload)])
+
+        connection.execute((migrations / "0017_speak_or_vote.sql").read_bytes())
+        rows = connection.execute("SELECT payload -> 'projects' FROM event WHERE kind = 'release_changed'").fetchall()
+    assert rows == [(released,)]
