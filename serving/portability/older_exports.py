@@ -1,7 +1,7 @@
-"""Converts the events in an export of version 0.2.0 to today's form.
+"""Converts the events in an export of an earlier version to today's form.
 
-Fields that were removed since are ignored. Its entries have no audience, so they get the default: `self`, or
-`mediator` for a hard limit.
+In one of 0.2.0, fields that were removed since are ignored. Its entries have no audience, so they get the default:
+`self`, or `mediator` for a hard limit.
 """
 
 import re
@@ -17,6 +17,11 @@ from parley.profile.sources import CONVERSATION
 from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]
+
+
+def drop_removed_fields(line: bytes) -> bytes:
+    """Remove from a line of JSON what the ratings in recommendations had up to 0.4.0."""
+    return re.sub(rb',"has_stated_part":(?:true|false)', b"", line)
 
 
 def rename_tags(line: bytes) -> bytes:

@@ -51,6 +51,13 @@ def test_import_under_another_uid_restores_the_twin_and_shares_nothing(
     assert [evidence for evidence in answer["evidence"] if evidence["whose"] == "own"] == []
 
 
+def test_a_recommendation_of_0_4_0_is_imported(client: ApiClient, export: dict[str, str]) -> None:
+    journal = export["journal.jsonl"].replace(',"predicted":', ',"has_stated_part":false,"predicted":')
+    assert journal != export["journal.jsonl"]
+    post_import(client, "mia-upgraded", export | {"journal.jsonl": journal}).raise_for_status()
+    assert '"kind":"recommended"' in fetch_export(client, "mia-upgraded")["journal.jsonl"]
+
+
 def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: dict[str, str]) -> None:
     own, theirs = (sha256(text.encode()).hexdigest() for text in (NOTES, DIARY))
     post_import(client, "forger", {name: text.replace(own, theirs) for name, text in export.items()}).raise_for_status()
