@@ -25,16 +25,23 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         byline=_write_byline(history),
         headline="",
     )
-    if config.has_debate:
-        return DebateView(Debate(history), replace(reader, person=None)).complete_record(blank)
-    return complete_record(history, reader, blank)
+    if not config.has_debate:
+        return complete_record(history, reader, blank)
+
+    record = DebateView(Debate(history), replace(reader, person=None)).complete_record(blank)
+    closing = history.current.result if history.status == "closed" else None
+    if closing and closing.rests_on_ballots and not record.text:
+        return complete_record(history, reader, blank)
+    return record
 
 
 def state_result(history: RoomHistory, result: Result) -> str:
     """Return the headline of a closing. It may be kept for good, as it has no words that anybody can withdraw."""
     if result.resolution:
         return f"{result.resolution.headline} {describe_firmness(result)}".strip()
-    return describe_firmness(result) if history.get_config().has_debate else state_poll_result(history, result)
+    if history.get_config().has_debate and not result.rests_on_ballots:
+        return describe_firmness(result)
+    return state_poll_result(history, result)
 
 
 def format_markdown(record: DecisionRecord) -> str:

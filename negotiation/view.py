@@ -300,6 +300,7 @@ class RoomView:
 
         debate = self._view_debate(timezone).build_state() if latest.has_debate else None
         own = debate.you if debate else None
+        has_votes = not debate or (shown.round.result is not None and shown.round.result.rests_on_ballots)
         return RoomState(
             room_id=proposal.room,
             project=proposal.project,
@@ -312,7 +313,7 @@ class RoomView:
             debate=debate,
             result=result,
             conversation=shown.list_messages(),
-            grid=shown.votes.build_grid() if shown.shows_votes and not debate else None,
+            grid=shown.votes.build_grid() if shown.shows_votes and has_votes else None,
             issues=shown.list_issues(),
             options=shown.options,
             totals=shown.list_totals(),

@@ -27,7 +27,7 @@ _STATEMENTS = "SELECT query, calls, rows, shared_blks_hit + shared_blks_read FRO
 _DUE_WORK = """
 SELECT 'rooms' FROM stream s LEFT JOIN lease l USING (address)
 WHERE address LIKE 'room/%' AND head > 0 AND CASE WHEN released IS NOT true THEN true WHEN head > position THEN
-    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind IN ('submission', 'supersession')
+    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind = 'submission'
             AND NOT payload @> '{"submission": {"kind": "comment"}}')
 END
 UNION SELECT 'sources' FROM source_connection WHERE next_at <= now()

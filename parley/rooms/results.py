@@ -121,6 +121,11 @@ class Result(Value):
         return self.winner is not None and not (self.outcome == "tied" or self.is_best_guess or self.provisional)
 
     @property
+    def rests_on_ballots(self) -> bool:
+        """Whether ballots were counted for it, as in a poll. A room that is a debate now may have such a result."""
+        return self.tally.present > 0
+
+    @property
     def interim_questions(self) -> tuple[Question, ...]:
         """The questions to ask if the room stays open: in a secret poll, those that reveal nobody's vote."""
         return self.questions if self.blind_questions is None else self.blind_questions

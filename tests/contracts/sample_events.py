@@ -48,7 +48,9 @@ from parley.events.twin import (
 from parley.journal import StoredEvent
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
+from parley.rooms.facts import Facts
 from parley.rooms.submissions import Reopened
+from tests.fakes.debaters import make_proposal
 from tests.fakes.events import (
     AT,
     FILE,
@@ -74,15 +76,22 @@ async def run_sample_room() -> list[StoredEvent]:
 
 async def list_room_events() -> list[JournalEvent]:
     played = await run_sample_room()
+    facts = Facts(meetings=[{"label": "Film a", "start": AT, "end": AT + timedelta(hours=2)}])
     return [
         *(stored.event for stored in played),
-        room.ContextRead(context={"unread": [{"source": ID, "quote": "No late nights."}]}),
+        room.ContextRead(context={"budgets": [{"source": ID, "quote": "At most €90.", "limit": {"amount": 90}}]}),
         room.DaysProposed(person="ana", candidates={"film": [{"id": "c", "label": "c"}]}),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
         room.TwinAbsent(absence={"person": "ben", "code": "VOTE_ERROR", "reason": "late"}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),
         room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
+        room.PassStarted(caused_by=["ana"], read=[ID]),
+        room.NoteExtended(person="ana", entries=[{"id": ID, "text": "Cannot stay late"}]),
+        room.ProposalMade(proposal=make_proposal("Film a", explanation="It is short.", facts=facts)),
+        room.VerdictGiven(verdict={"person": "ana", "rating": 4, "doubts": [{"evidence_id": ID, "lines": [1]}]}),
+        room.PersonAsked(question={"id": ID, "person": "ana", "text": "May I say why?", "sentence": "I rise early."}),
+        room.PassEnded(outcome="done"),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),
         room.RoundStarted(number=2, input_version=9),

@@ -1,15 +1,20 @@
 """This version opens the states that released ones saved in `tests/releases/`."""
 
 import tomllib
+from collections import Counter
 from pathlib import Path
 
 import pytest
 from packaging.version import Version
-from pydantic import TypeAdapter
 
-from parley.events import JournalEvent
+from memory import embedded_postgres
+from memory.journal.events import PostgresJournal
+from memory.postgres import Postgres
+from parley.clock import FixedClock
 from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
+from tests.fakes.events import AT
+from tests.releases.events import place_samples, store_old_events
 from tests.releases.state import (
     ANA,
     BEN,
@@ -21,6 +26,7 @@ from tests.releases.state import (
     observe,
     read_release,
 )
+from tests.stores_fixtures import new_database
 
 SAVED = {file.name.removesuffix(".tar.gz"): file for file in sorted(RELEASES.glob("*.tar.gz"))}
 each_release = pytest.mark.parametrize("file", SAVED.values(), ids=SAVED)
@@ -37,10 +43,17 @@ def test_released_migrations_are_unchanged(file: Path) -> None:
 
 
 @each_release
-def test_every_kind_of_event_is_still_readable(file: Path) -> None:
-    adapter = TypeAdapter[JournalEvent](JournalEvent)
-    for event in read_release(file).events:
-        assert event.keys() <= adapter.validate_python(event).model_dump().keys()
+async def test_every_kind_of_event_is_readable_once_it_is_migrated(file: Path, postgres_folder: Path) -> None:
+    release = read_release(file)
+    events = place_samples(release.events)
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as database:
+        conninfo = database.build_conninfo(server)
+        store_old_events(conninfo, release.migrations, events)
+        async with Postgres(conninfo) as postgres:
+            journal = PostgresJournal(postgres, FixedClock(AT))
+            for stream, count in Counter(stored["stream"] for stored in events).items():
+                assert len(await journal.read(stream)) == count
 
 
 @each_release

@@ -1,0 +1,63 @@
+"""Put events into a database as an earlier version stored them, and upgrade it.
+
+`rooms-0.4.0.json.gz` has the rooms that the saved states lack, as 0.4.0 wrote them with scripted twins and a scripted
+mediator. `tests/integration/test_old_rooms.py` says what happened in each.
+"""
+
+import gzip
+import json
+from collections import Counter
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+import psycopg
+from psycopg.types.json import Jsonb
+
+from memory.postgres import MIGRATIONS
+from parley.identity import derive_event_id
+from tests.fakes.events import AT
+
+_ROOMS = Path(__file__).with_name("rooms-0.4.0.json.gz")
+_INSERT = """
+INSERT INTO event VALUES (
+    %(stream)s, %(version)s, %(id)s, %(kind)s, %(key)s,
+    %(occurred_at)s, %(recorded_at)s, %(transaction_id)s, %(payload)s
+)"""
+
+
+def read_old_rooms() -> list[dict[str, Any]]:
+    return json.loads(gzip.decompress(_ROOMS.read_bytes()))
+
+
+def place_samples(events: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Put a release's sample events into streams. They are a room's, then a twin's, and then a project's."""
+    streams = {"opened": "room/r1", "message_sent": "twin/ana", "note_added": "project/p"}
+    times = {"occurred_at": AT, "recorded_at": AT, "transaction_id": "t"}
+    stream = ""
+    versions = Counter[str]()
+    placed = []
+    for event in events:
+        stream = streams.get(event["kind"], stream)
+        versions[stream] += 1
+        placed.append({"stream": stream, "version": versions[stream], "key": str(len(placed)), "event": event} | times)
+    return placed
+
+
+def store_old_events(conninfo: str, migrations: Iterable[str], events: Iterable[dict[str, Any]]) -> None:
+    """Apply the named migrations to an empty database, and insert events in the JSON form of `StoredEvent`."""
+    with psycopg.connect(conninfo) as connection:
+        connection.execute("CREATE TABLE migration (name text PRIMARY KEY, transaction_id text NOT NULL)")
+        for name in migrations:
+            connection.execute((MIGRATIONS / name).read_bytes())
+            connection.execute("INSERT INTO migration VALUES (%s, '')", [name])
+
+        for stored in events:
+            payload = dict(stored["event"])
+            columns = {"id": derive_event_id(stored["stream"], stored["key"]), "kind": payload.pop("kind")}
+            connection.execute(
+                "INSERT INTO stream VALUES (%(stream)s, %(version)s, '') "
+                "ON CONFLICT (address) DO UPDATE SET head = excluded.head",
+                {"stream": stored["stream"], "version": stored["version"]},
+            )
+            connection.execute(_INSERT, stored | columns | {"payload": Jsonb(payload), "event": None})
