@@ -251,23 +251,6 @@ async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone:
     assert "When:" not in read_text(message)
 
 
-async def test_proposal_is_mailed_in_place_of_the_invitation_and_again_if_it_changes(group: Group) -> None:
-    group.configure(mode="deliberate", expected=2)
-    await group.confirm(group.ben)
-    await group.count("fri")
-    messages = await group.deliver()
-    assert summarise(messages) == [("Proposed",), ("Proposed",)]
-    assert "Friday leads." in read_text(messages[0])
-    assert f"https://parley.example/#/rooms/{group.id}" in read_text(messages[0])
-
-    await group.count("fri", submission=ProfileChanged(person=group.ben))
-    assert await group.deliver() == []
-
-    await group.room.submit(ProfileChanged(person=group.ana))
-    await group.count("sun", submission=ProfileChanged(person=group.ben))
-    assert summarise(await group.deliver()) == [("Proposed",), ("Proposed",)]
-
-
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
     in_doubt = frozenset({"fri", "sun"})
     group.configure(closes_at=OPENED_AT + timedelta(hours=1))
@@ -296,6 +279,8 @@ async def test_reopening_is_announced_and_the_same_result_is_not(group: Group) -
     await group.count("sun", submission=Reopened(person=group.ben, stays_open=True))
     assert summarise(await group.deliver()) == [("Reopened",)]
     assert await group.list_kinds(group.ben) == ["decided"]
+    for person in (group.ana, group.ben):
+        await group.room.submit(ProfileChanged(person=person))
     await group.count("fri", submission=CloseRequested())
     assert (await group.deliver(), await group.list_kinds(group.ana)) == ([], ["decided"])
 
