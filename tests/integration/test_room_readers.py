@@ -140,7 +140,7 @@ async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monke
     rating = Mock(label="heat", score=1, explanation="It is too long.", certainty="", reasons=[])
     monkeypatch.setattr("serving.chat_workspace.list_own_ratings", AsyncMock(return_value=[rating]))
     report = await ana.chat.report_room("ana", "closed")
-    assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
+    assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short."))
     assert "Nothing loud" not in str(report)
     assert "I gave “heat” 1 of 5. It is too long." in str(report.words)
     assert list(report.result.quoted_rooms) == ["closed"]

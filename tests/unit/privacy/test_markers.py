@@ -290,7 +290,8 @@ async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
 
     copy = await Table.seat()
     await copy.world.journal.append(redacted, "copy")
-    assert (await copy.submit(room, Reopened())).winner
+    await copy.submit(room, Reopened())
+    assert (await copy.submit(room, CloseRequested())).winner
 
 
 async def test_a_ballot_sees_all_that_the_position_and_the_note_rest_on() -> None:
