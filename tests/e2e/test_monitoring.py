@@ -24,7 +24,7 @@ DAMAGE = (
     """UPDATE memory SET payload = payload || '{"data": "x"}'
        WHERE payload->>'user_id' = %s AND payload->>'data' ~ 'golf'""",
     """INSERT INTO memory SELECT gen_random_uuid(), vector, payload || '{"journal_id": "none"}'
-       FROM memory WHERE payload->>'user_id' = %s LIMIT 1""",
+       FROM memory WHERE payload->>'user_id' = %s AND payload->>'data' ~ 'Loves rowing' LIMIT 1""",
 )
 
 

@@ -8,8 +8,8 @@ import pytest
 from serving.auth.tokens import issue_local_token
 from serving.cli.console import describe_costs
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
 from tests.e2e.food_diary import ALLERGIC
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
 from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 SERVER_BUDGET = 100_000
