@@ -20,6 +20,7 @@ from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import JUNE, ApiClient, RunningServer, get_winner, make_options, server_environment, wait_for
 from tests.fakes.hanging import hanging
 from tests.fakes.s3_storage import S3Storage
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 from tests.graph_fixtures import NEEDS_NEO4J
 
 SETTINGS = {**NO_ENTITIES, "PARLEY_SERVE__REPLICAS": "2", "PARLEY_RAY__ROOM_HOSTS": "2", "PARLEY_ROOM__ANSWER_S": "300"}
@@ -70,10 +71,11 @@ def installation(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def env_file(fresh_database: str, neo4j_login: Neo4jLogin, falkordb_socket: str, tmp_path: Path) -> Iterator[Path]:
-    with (storage := S3Storage()).server:
+    with (storage := S3Storage()).server, ScriptedEndpoint(Scenario(moves=[Move("Sushi")])) as llm:
         settings = {
             **SETTINGS,
             **storage.environment,
+            **llm.environment,
             "PARLEY_STORES__POSTGRES_URL": fresh_database,
             "PARLEY_STORES__GRAPH_URL": neo4j_login.url,
             "PARLEY_STORES__GRAPH_PASSWORD": neo4j_login.password,

@@ -20,6 +20,7 @@ from tests.e2e.exports import (
     make_whatsapp_export,
 )
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_accepted, running_server, wait_for
+from tests.fakes.scripted import ScriptedEndpoint
 
 PERSON = "ilsa"
 NAME = "Ilsa Berg"
@@ -46,7 +47,7 @@ class ChatGenerator:
         thing = self._rng.choice(THINGS)
         place = self._rng.choice(PLACES)
         if number % 6 == 0:
-            return f"I {self._rng.choice(('love', 'hate', 'like', 'really enjoy'))} {thing}."
+            return f"I {self._rng.choice(('love', 'hate', 'like', 'dislike'))} {thing}."
         return f"Number {number}: the market of {place} had {thing} for {self._rng.randrange(2, 90)} euros."
 
     def chat(self) -> Iterator[tuple[str, str]]:
@@ -130,8 +131,8 @@ def get_idle_queue(http: httpx.Client) -> dict[str, int] | None:
 
 
 @pytest.fixture(scope="module")
-def undisturbed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    settings = SINGLE_PROCESS
+def undisturbed(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedEndpoint) -> Iterator[RunningServer]:
+    settings = SINGLE_PROCESS | llm_endpoint.environment
     with running_server(tmp_path_factory.mktemp("undisturbed"), **settings) as server:
         with (client := ApiClient.at(server.url)).http:
             upload_first_version(client)

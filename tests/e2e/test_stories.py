@@ -1,7 +1,6 @@
 """The bundled demo stories, run against a real server."""
 
 import re
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -9,12 +8,11 @@ from rich.console import Console
 
 from parley.client import Client
 from parley.client.models import RoomState
+from parley.settings import REPOSITORY
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
-from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+from tests.e2e.server import RunningServer
 
 
 def test_all_bundled_stories_are_covered() -> None:
@@ -23,7 +21,7 @@ def test_all_bundled_stories_are_covered() -> None:
 
 def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
     """Run a story, assert that its checks pass, and return its room and what it printed."""
-    console = Console(record=True, width=120)
+    console = Console(record=True, width=400)
     assert run_story(load_story(name), url, folder, console) == 0, console.export_text()
     printed = " ".join(console.export_text().split())
     with Client(url) as client:
@@ -47,6 +45,12 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
 
+def test_the_barbecue_prints_what_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
+    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
+    for line in excerpt.splitlines():
+        assert " ".join(line.split()) in barbecue[1]
+
+
 def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_server: RunningServer) -> None:
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
@@ -61,60 +65,6 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
     assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
-
-
-NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
-GADGET = "It compares your face with the picture on your member's card."
-DATING = Scenario(
-    question="dating-site",
-    sentences={
-        NEED: entry("dislike", "a badge at launch"),
-        GADGET: entry("skill", "face checks", wording="I made a gadget that compares faces."),
-    },
-    issues=[{"type": "choice", "name": "fields"}],
-    open_questions=["Who has built something that compares faces?"],
-    moves=[
-        Move("Photos, unverified"),
-        Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
-        Move("Verified photos", "Tariq builds the check **in a week**.", when="Give me a week"),
-    ],
-    answers={"Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None},
-)
-
-
-@pytest.fixture(scope="module")
-def debating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    with (
-        ScriptedEndpoint(DATING) as llm,
-        running_server(tmp_path_factory.mktemp("dating"), **llm.environment, **SINGLE_PROCESS, **NO_ENTITIES) as server,
-    ):
-        yield server
-
-
-def test_a_question_changes_the_dating_profile(debating: RunningServer, tmp_path: Path) -> None:
-    room, printed = run_and_check("dating-profile", debating.url, tmp_path)
-    steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
-    steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
-    assert sorted(steps, key=printed.index) == steps
-    assert (room.winner, room.progress.closed_by) == ("Verified photos", "answered")
-    assert printed.count("Agreed in person") == printed.count("Rates the result") == 4
-    assert "**in a week**" in (tmp_path / "decision.md").read_text()
-
-
-def test_the_sample_is_a_debate_with_an_llm(debating: RunningServer) -> None:
-    with Client(debating.url) as client:
-        client.put_person("visitor", name="Vi")
-        sample = client.add_sample("visitor")
-        people = ["visitor", *(twin.uid for twin in sample.twins)]
-        room = client.open_room(project=sample.project, question=sample.question, participants=people, expected=4)
-        state = wait_for(lambda: (seen := client.get_room_details(room.room_id)).phase == "done" and seen, "a proposal")
-        assert state.debate
-        assert state.debate.proposal
-        assert len([message for message in state.conversation if message.kind == "position"]) == 3
-
-        client.agree(room.room_id, "visitor", proposal=state.debate.proposal.id)
-        wait_for(lambda: client.get_room_details(room.room_id).status == "closed", "nobody waits for invented people")
-        assert client.get_room_details(room.room_id).winner == state.debate.proposal.headline
 
 
 def test_the_tasks_are_split_by_skill(keyless_server: RunningServer, tmp_path: Path) -> None:

@@ -18,15 +18,12 @@ import nbformat
 import pytest
 from nbclient import NotebookClient
 
-from evals.local_endpoint import EndpointResponse, build_error, find_schema_name
+from evals.local_endpoint import EndpointResponse, build_completion, build_error, find_schema_name
 from parley import Twin, decide
 from parley.errors import LlmError
 from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
-from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
-from tests.fakes.filtering import GREETING, REFUSED, FilteringEndpoint
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm
-from tests.fakes.scripted.model import read_call
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, ScriptedLlm, entry
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
 NOTEBOOK = REPOSITORY / "examples/library.ipynb"
@@ -98,11 +95,20 @@ def test_the_notebook_gives_its_saved_output_in_a_real_kernel() -> None:
     assert [cell.get("outputs") for cell in run_notebook().cells] == saved
 
 
-class ScriptedEndpoint(AgreeableEndpoint):
+POSITION = "I want something simple."
+REFUSED = "I gave evidence about the assault."
+SIMPLICITY = entry("like", "simplicity", wording=POSITION)
+PLAIN_LIVES = Scenario(
+    sentences={"I keep things plain these days.": SIMPLICITY, "I never want any fuss.": SIMPLICITY},
+    replies={"What do I want?": "Something simple [1]. [no statement]", "Hello": "Good morning. [chat] [no statement]"},
+)
+
+
+class CountingEndpoint(ScriptedEndpoint):
     """Counts its prompts, and refuses the key for the schemas in `failing`. Chat has the schema None."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(PLAIN_LIVES)
         self.prompts = Counter[tuple[str | None, str]]()
         self.failing = set[str | None]()
 
@@ -111,23 +117,19 @@ class ScriptedEndpoint(AgreeableEndpoint):
         self.prompts[find_schema_name(request), json.dumps(request["messages"])] += 1
         return build_error(401, "no") if find_schema_name(request) in self.failing else super().respond(request)
 
-    @override
-    def answer(self, request: Mapping[str, Any]) -> str:
-        return super().answer(request) if find_schema_name(request) else "Something simple [1]. [no statement]"
-
     def join_prompts(self, *schemas: str | None) -> str:
         return " ".join(prompt for schema, prompt in self.prompts if schema in schemas)
 
 
 @pytest.fixture
-def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedEndpoint]:
-    with ScriptedEndpoint() as endpoint:
+def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[CountingEndpoint]:
+    with CountingEndpoint() as endpoint:
         for name, value in (endpoint.environment | {"PARLEY_ENV_FILE": "", "PARLEY_PAUSE_SCALE": "0"}).items():
             monkeypatch.setenv(name, value)
         yield endpoint
 
 
-def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: CountingEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days. The boiler broke again.")
     ana = Twin("Ana", diary)
     ben = Twin("Ben", "I never want any fuss.")
@@ -141,36 +143,34 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedE
     said = [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}", "The mediator: The middle way"]
     assert sorted(decision.debate.splitlines()) == said
     assert decision.winner == "The middle way"
-    assert DECISION in decision.record
+    assert "We go with this" in decision.record
     public = llm.join_prompts("Speech", "MediatorText")
     assert "We share a flat." in public
     assert "boiler" not in public
 
 
-def test_a_refused_sentence_harms_only_itself(monkeypatch: pytest.MonkeyPatch) -> None:
-    with FilteringEndpoint() as llm:
-        for name, value in (llm.environment | {"PARLEY_ENV_FILE": ""}).items():
-            monkeypatch.setenv(name, value)
-        with pytest.warns(UserWarning, match="unread"):
-            ana = Twin("Ana", f"I never want any fuss. {REFUSED}")
-        with pytest.raises(LlmError, match="other words"):
-            ana.ask("How do I talk about the assault?")
-        assert ana.unread == [REFUSED, "How do I talk about the assault?"]
+def test_a_refused_sentence_harms_only_itself(llm: CountingEndpoint) -> None:
+    llm.refused = "the assault"
+    with pytest.warns(UserWarning, match="unread"):
+        ana = Twin("Ana", f"I never want any fuss. {REFUSED}")
+    with pytest.raises(LlmError, match="other words"):
+        ana.ask("How do I talk about the assault?")
+    assert ana.unread == [REFUSED, "How do I talk about the assault?"]
 
-        llm.prompts.clear()
-        assert ana.ask("Hello").text == GREETING
-        assert decide("How do we celebrate?", [ana]).winner == "The middle way"
-        assert not llm.has_seen("assault")
+    llm.calls.clear()
+    assert ana.ask("Hello").text == "Good morning."
+    assert decide("How do we celebrate?", [ana]).winner == "The middle way"
+    assert not llm.has_seen("assault")
 
 
-def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: ScriptedEndpoint) -> None:
+def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: CountingEndpoint) -> None:
     twins = [Twin(name, "I never want any fuss. I am allergic to peanuts.") for name in ("Ana", "Ben")]
     for rooms in (1, 2):
         decide("Dinner?", twins, options=["satay", "pizza"])
         assert {count for (schema, _), count in llm.prompts.items() if schema == "Judgements"} == {rooms}
 
 
-def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: CountingEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days.")
     ana = Twin("Ana")
     llm.failing = {"ExtractionResponse"}
@@ -184,14 +184,14 @@ def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: Sc
 
 
 @pytest.mark.parametrize("schema", [None, "QuestionOutput", "Speech", "MediatorText"])
-def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: ScriptedEndpoint, schema: str | None) -> None:
+def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: CountingEndpoint, schema: str | None) -> None:
     ana = Twin("Ana", "I never want any fuss.")
     llm.failing = {schema}
     with pytest.raises(LlmError):
         decide("How do we celebrate?", [ana]) if schema else ana.ask("What do I want?")
 
 
-def test_another_process_loads_a_twin_and_its_file_again_without_a_call(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+def test_another_process_loads_a_twin_and_its_file_again_without_a_call(llm: CountingEndpoint, tmp_path: Path) -> None:
     diary = tmp_path / "diary.md"
     diary.write_text("I keep things plain these days.")
     ana = Twin("Ana", diary)
@@ -206,15 +206,16 @@ def test_another_process_loads_a_twin_and_its_file_again_without_a_call(llm: Scr
     assert not llm.prompts
 
 
-class GroupChatEndpoint(ScriptedEndpoint):
+class GroupChatEndpoint(CountingEndpoint):
     """A scripted planner, which only numbers its messages, and scripted twins. It shows the wiring, and no quality."""
 
     @override
-    def answer(self, request: Mapping[str, Any]) -> str:
-        messages = request["messages"]
+    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
+        response = super().respond(request)
         if find_schema_name(request):
-            return ScriptedLlm().write(read_call(request))
-        return f"[scripted] Message {1 + sum(message['role'] == 'assistant' for message in messages)}."
+            return response
+        number = 1 + sum(message["role"] == "assistant" for message in request["messages"])
+        return build_completion(request, f"[scripted] Message {number}.")
 
 
 @pytest.mark.filterwarnings("ignore:Resolved model mismatch")  # The endpoint calls its model "scripted".

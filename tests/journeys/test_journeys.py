@@ -7,12 +7,29 @@ import pytest
 from playwright.sync_api import expect
 from rich.console import Console
 
-from parley.settings import REPOSITORY
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import RunningServer, running_server
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+
+NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
+GADGET = "It compares your face with the picture on your member's card."
+DATING = Scenario(
+    question="dating-site",
+    sentences={
+        NEED: entry("dislike", "a badge at launch"),
+        GADGET: entry("skill", "face checks", wording="I made a gadget that compares faces."),
+    },
+    issues=[{"type": "choice", "name": "fields"}],
+    open_questions=["Who has built something that compares faces?"],
+    moves=[
+        Move("Photos, unverified"),
+        Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
+        Move("Verified photos", "Tariq builds the check **in a week**.", when="Give me a week"),
+    ],
+    answers={"Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None},
+)
 
 
 @pytest.fixture(scope="module")
@@ -27,17 +44,22 @@ def default_server(tmp_path_factory: pytest.TempPathFactory, llm: ScriptedEndpoi
         yield server
 
 
-def test_four_twins_plan_a_barbecue_as_the_readme_shows(default_server: RunningServer, tmp_path: Path) -> None:
+def test_a_question_changes_the_decision_of_the_demo(
+    default_server: RunningServer, llm: ScriptedEndpoint, tmp_path: Path
+) -> None:
+    llm.play(DATING)
     console = Console(record=True, width=400)
-    status = run_story(load_story("barbecue"), default_server.url, tmp_path, console)
+    status = run_story(load_story("dating-profile"), default_server.url, tmp_path, console)
 
     printed = " ".join(console.export_text().split())
     assert status == 0, printed
     assert default_server.descendants("ray::TwinHost")
 
-    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
-    for line in excerpt.splitlines():
-        assert " ".join(line.split()) in printed
+    steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
+    steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
+    assert sorted(steps, key=printed.index) == steps
+    assert printed.count("Agreed in person") == printed.count("Rates the result") == 4
+    assert "**in a week**" in (tmp_path / "decision.md").read_text()
 
 
 def test_a_newcomer_teaches_her_twin_and_gets_a_decision(

@@ -156,7 +156,7 @@ def chat(call: Call, scenario: Scenario) -> str:
 
 def summarise(call: Call, _: Scenario) -> Json:
     """Sum up a chat in its last sentence."""
-    *_, last = (json.loads(line) for line in call.prompt.splitlines() if line.startswith('{"n"'))
+    last = [json.loads(line) for line in call.prompt.splitlines() if line.startswith('{"n"')][-1]
     return {"summary": last["text"], "citations": [last["n"]]}
 
 
