@@ -47,9 +47,9 @@ class Team:
         self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()
         return self.wait(room)
 
-    def answer(self, room: State, person: str, answer: str | dict[str, str]) -> State:
+    def answer(self, room: State, person: str, answer: str) -> State:
         question, *_ = self.client.http.get(f"/people/{person}/questions?room={room['room_id']}").json()
-        body = {"question": question["id"], "answer" if isinstance(answer, str) else "ratings": answer}
+        body = {"question": question["id"], "answer": answer}
         self.client.http.post(f"/people/{person}/answers", json=body).raise_for_status()
         return self.wait(room)
 

@@ -135,7 +135,9 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben], wait_for_people=True)
-    declined = team.answer(room, team.ben, {room["winner"]: "no"})
+    [issue] = room["config"]["proposal"]["issues"]
+    answers = {time["id"]: "no" if time["label"] == room["winner"] else "yes" for time in issue["candidates"]}
+    declined = team.send(room, "PUT", f"votes/{team.ben}", answers={issue["name"]: answers})
     assert declined["winner"] != room["winner"]
     assert declined["result"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")
