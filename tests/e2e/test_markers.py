@@ -59,7 +59,7 @@ class Diners(Choir):
     def debate(self, **terms: object) -> str:
         """Run a debate of Ana and Ben, and return the room's ID.
 
-        The mediator's proposal loses, and stays on the ballot. Ben then asks his twin about the room.
+        Ben then asks his twin about the room.
         """
         people = [self.uid("ana"), self.uid("ben")]
         issues = offer("Sushi", "Pizza")
@@ -81,7 +81,7 @@ class Diners(Choir):
                     response = http.get(url, params={"reasons": True, "topic": "dinner"})
                     assert not response.is_server_error, url
                     texts[url] = response.text
-        assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["you"]["is_guest"]
+        assert state["debate"] or '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"]
         texts["past"] = str(
             [http.get(f"/rooms/{room}/details", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]
         )
@@ -121,20 +121,20 @@ def test_others_get_only_group_wordings_and_only_until_those_are_restricted(dine
 def test_a_withdrawn_post_leaves_the_export_and_the_reasons_of_others(diners: Diners, mode: str) -> None:
     diners["ana"].api.change_disclosure(diners.uid("ana"), diners.id, mode=mode)
     post = diners["ana"].api.post_message(diners.id, text="Dinner with pizza is zqxposted.")
-    room = diners.debate()
+    room = diners.debate(mode="poll")  # Only a ballot has reasons in words.
     assert {"export", f"/rooms/{room}/ballots/{diners.uid('ben')}"} <= diners.find_shown("ben", room)["zqxposted"]
     diners["ana"].api.withdraw_message(diners.id, post.id)
     assert diners.find_shown("ben", room) == {}
 
 
-@pytest.mark.parametrize("terms", [{}, {"wait_for_people": True}, {"admits_guests": True}], ids=str)
+@pytest.mark.parametrize("terms", [{"wait_for_people": True}, {"admits_guests": True}], ids=str)
 def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bool]) -> None:
     ana = diners["ana"]
     diners.upload("ana", "I love sushi.")
     ana.ask(diners.uid("ana"), "Keep this private: I hate tacos, because of zqxsecret.")
     ana.api.add_context(diners.id, text="The dinner caterer is called zqxnote.")
     ana.api.post_message(diners.id, text="I love pizza with zqxpost.")
-    room = diners.debate(**terms)
+    room = diners.debate(mode="debate", **terms)
     said = find_markers(str(ana.room(room)["conversation"]))
     assert said == (set() if "admits_guests" in terms else {"zqxnote", "zqxpost"})
 
@@ -144,7 +144,7 @@ def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bo
     diners.join("gus", link).raise_for_status()
     diners.read(room)
     assert diners.find_shown("gus", room) == {}
-    assert (PROSE in str(diners["gus"].room(room)["conversation"])) == bool(terms)
+    assert PROSE in str(diners["gus"].room(room)["conversation"])
 
 
 @pytest.mark.parametrize("erased", ["file", "post", "note", "person"])
@@ -165,9 +165,11 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Dine
         path = f"{diners.path}/context/{ana.api.add_context(diners.id, text=sentence).id}"
     room = diners.debate(wait_for_people=True)
     ben = diners["ben"]
-    assert markers[0] in str(ben.room(room)["options"])
-    ben.api.cast_vote(room, diners.uid("ben"), option="Pizza")
-    diners.decide(room)
+    proposal = ben.room(room)["debate"]["proposal"]
+    assert markers[0] in proposal["explanation"]
+    for name in ("ana", "ben"):
+        diners[name].api.agree(room, diners.uid(name), proposal=proposal["id"])
+    assert diners.read(room)["status"] == "closed"
     ben.wait_for_projections()
     flush_tables(diners.server)
     assert search_files(diners.server.state, *markers).keys() == set(markers)
@@ -176,4 +178,4 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Dine
 
     ben.wait_for_projections()
     assert search_files(diners.server.state, *markers) == {}
-    assert ben.reopen(room)["winner"] == "Pizza"
+    assert ben.reopen(room)["debate"]["proposal"]["headline"] == proposal["headline"]

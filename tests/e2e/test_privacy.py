@@ -254,8 +254,8 @@ class RoomCase(NamedTuple):
 
 
 ROOM_CASES = (
-    RoomCase([], {"mode": "deliberate"}),
-    RoomCase(["Pizza", "Sushi", "Curry"], {"mode": "deliberate"}, own_vote=True),
+    RoomCase([], {"mode": "debate"}),
+    RoomCase(["Pizza", "Sushi", "Curry"], {"mode": "poll"}, own_vote=True),
     RoomCase(["Curry", "Noodles"], {}, by_planner=True),
     RoomCase(["Sushi", "Noodles"], {"mode": "poll", "secret": True}, "only_vote", own_vote=True),
 )
@@ -303,7 +303,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()
         club.ana.wait_for_upload(upload["upload_id"])
-        room = club.decide("Sushi", "Pizza")
+        room = club.decide("Sushi", "Pizza", mode="poll")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
         advice = club.ana.api.recommend(**asked)
         (picnic,) = advice.recommendations
