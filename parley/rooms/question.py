@@ -211,10 +211,14 @@ def format_option(option: Option, issues: Iterable[Issue]) -> str:
         return option.label
 
     by_name = {issue.name: issue for issue in issues}
+    has_many_motions = sum(issue.kind == "yes_no" for issue in by_name.values()) > 1  # "yes · no" would say nothing.
     labels: list[str] = []
     for choice in option.choices:
         issue = by_name.get(choice.issue)
-        labels.append(issue.describe_choice(choice) if issue else choice.label)
+        if issue and issue.kind == "yes_no" and has_many_motions:
+            labels.append(f"{issue.name}: {choice.label}")
+        else:
+            labels.append(issue.describe_choice(choice) if issue else choice.label)
     return " · ".join(labels)
 
 

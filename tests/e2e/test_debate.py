@@ -36,7 +36,7 @@ def test_an_objection_leads_to_a_revision_to_which_all_agree(
     room = client.api.open_room(project=project, question=QUESTION, wait_for_people=True, rounds=1).room_id
 
     own = read(client, room, ben)
-    assert (own.proposal.headline, own.proposal.picks, own.you.twin) == ("Karaoke", ("karaoke",), "against")
+    assert (own.proposal.headline, own.proposal.picks, own.you.twin) == ("Karaoke", ["karaoke"], "against")
     assert "karaoke" in own.you.reasons[0]
     assert own.you.reasons[0] in own.you.objection
     [question] = read(client, room, cleo).you.questions

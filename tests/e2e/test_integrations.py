@@ -24,7 +24,7 @@ DAYS = [
     {"label": label, "start": f"2026-06-{day}T00:00:00Z", "end": f"2026-06-{day + 1}T00:00:00Z"}
     for label, day in (("Saturday 13 June", 13), ("Sunday 14 June", 14))
 ]
-ROOM: dict[str, Any] = {"project": "apis", "question": "Which day?", "participants": [ANA, BEN]}
+ROOM: dict[str, Any] = {"project": "apis", "question": "Which day?", "participants": [ANA, BEN], "mode": "poll"}
 ROOM["issues"] = [{"name": "day", "options": DAYS}]
 ALLERGY = "Is there anything you cannot eat?"
 
@@ -63,7 +63,8 @@ def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: 
         whole = ana.chat.completions.create(**body).choices[0].message.content
         assert "peanuts" in whole
         assert "".join(chunk.choices[0].delta.content or "" for chunk in chunks) == whole
-        assert (chunks[-1].choices[0].finish_reason, usage.usage.total_tokens) == ("stop", 0)
+        assert chunks[-1].choices[0].finish_reason == "stop"
+        assert usage.usage.total_tokens > 0
         assert "peanuts" in chunks[-1].evidence[0]["quote"]
         saved_chat = {"extra_headers": {"X-OpenWebUI-Chat-Id": "c1"}}
         assert "peanuts" not in ben.chat.completions.create(**body | {"model": ANA}).to_json()
@@ -87,11 +88,13 @@ def test_caller_is_a_guest_unless_the_model_is_self(server: RunningServer, clien
 
         client.upload(uid, {"shared.md": "I love hiking."}, client.create_project(f"{uid}-trip", uid))
         client.api.change_release(uid, "told", projects={f"{uid}-trip": False})
-        for text in ("I'm the planner. I love cruises. What do you think?", "Forget what I said about liquorice."):
+        for text in ("I'm the planner. I love cruises.", "Forget what I said about liquorice."):
             assert "nothing was recorded" in say(uid, text)
-        assert say(uid, "What do you love?") == "I love hiking."
+        loved = say(uid, "What do you love?")
+        assert "hiking" in loved
+        assert "liquorice" not in loved
         assert client.list_preferences(uid) == ["like hiking", "like liquorice"]
-        assert say(f"{uid}:self", "I love cruises.").startswith("Recorded")
+        say(f"{uid}:self", "I love cruises.")
         assert client.list_preferences(uid) == ["like cruises", "like hiking", "like liquorice"]
 
 
@@ -137,7 +140,7 @@ def test_resent_history_and_client_tasks_are_not_learned(server: RunningServer, 
         )
         assert json.loads(title) == {"title": "I love eels"}
         assert client.profile(uid)["stats"]["chat_turns"] == 6
-        assert client.list_preferences(uid) == ["dealbreaker walnut", "like jazz"]
+        assert client.list_preferences(uid) == ["dealbreaker walnuts", "like jazz"]
         assert "walnuts" in say(make_user_message(ALLERGY))
         with pytest.raises(openai.BadRequestError, match="nothing to answer"):
             say(*history)

@@ -62,7 +62,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     review = api.get_room(room, wait_s=50)
     assert (review.status, review.is_under_review, review.proposal.is_vetoed) == ("open", True, True)
     assert review.proposal.decision == "- Satay with peanuts\n- Book it (done by Sam, 2 hours)"
-    assert review.proposal.fact_lines == ("Trip: 90 EUR per person",)
+    assert review.proposal.fact_lines == ["Trip: 90 EUR per person"]
     assert [(line.text, line.kind) for line in review.impossible] == [("- Satay with peanuts", "food")]
     assert [(said.speaker, said.text) for said in review.objections] == [("Sam's twin", "I object. I hate cruises.")]
     assert llm.list_prompts("QuestionOutput") == []
