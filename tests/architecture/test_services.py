@@ -3,7 +3,6 @@
 import ast
 import inspect
 from collections.abc import Iterator
-from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -37,7 +36,8 @@ def find_bypasses(source: str) -> Iterator[str]:
             and node.module != "serving.api.schema"
         ):
             for alias in node.names:
-                used[alias.asname or alias.name] = getattr(import_module(node.module), alias.name)
+                module = __import__(node.module, fromlist=[alias.name])  # The name may be a module itself.
+                used[alias.asname or alias.name] = getattr(module, alias.name)
     for node in nodes:
         if isinstance(node, ast.Attribute):
             owner = ast.unparse(node.value)
