@@ -26,7 +26,7 @@ DAYS = [
 ]
 ROOM: dict[str, Any] = {"project": "apis", "question": "Which day?", "participants": [ANA, BEN], "mode": "poll"}
 ROOM["issues"] = [{"name": "day", "options": DAYS}]
-ALLERGY = "Is there anything you cannot eat?"
+ALLERGY = "What am I allergic to?"
 
 
 @pytest.fixture(scope="module")
@@ -38,7 +38,7 @@ def tokens(server: RunningServer, client: ApiClient) -> dict[str, str]:
     client.create_group("apis", {"ana": {}, "ben": {}})
     client.create_person(EVE)
     client.ask(ANA, "I am allergic to peanuts.")
-    client.upload(BEN, {"notes.md": "I love grilled corn.\n\nI prefer Saturdays."}, "apis")
+    client.upload(BEN, {"notes.md": "I love grilled corn.\n\nI love Saturdays."}, "apis")
     client.api.change_project("apis", planners={"planner": True})
     planner = issue_local_token(server.state, "planner", plans=["apis"])
     return {uid: issue_local_token(server.state, uid) for uid in (ANA, BEN, EVE)} | {"planner": planner, "owner": ""}
