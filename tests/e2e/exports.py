@@ -94,22 +94,6 @@ def make_twitter_archive(texts: Sequence[str], handle: str = "ana_c") -> bytes:
     return out.getvalue()
 
 
-def make_twitter_pages(texts: Sequence[str], handle: str = "ana_c") -> str:
-    """The same tweets as X's API gives them."""
-    data = [
-        {
-            "id": make_tweet_id(number),
-            "text": text,
-            "author_id": "42",
-            "created_at": f"{FIRST_MAY + timedelta(minutes=number):%Y-%m-%dT%H:%M:%S}.000Z",
-            "edit_history_tweet_ids": [make_tweet_id(number)],
-        }
-        for number, text in enumerate(texts)
-    ]
-    users = [{"id": "42", "username": handle, "name": handle}]
-    return json.dumps({"data": data, "includes": {"users": users}, "meta": {"result_count": len(data)}})
-
-
 def write_files(folder: Path, files: Mapping[str, str | bytes]) -> Path:
     """Write the files into the folder, and return it."""
     for name, data in files.items():

@@ -75,12 +75,6 @@ def list_set_aside(server: RunningServer, person: str) -> list[str]:
     return [sentence for (sentence,) in _query(server, "SELECT sentence FROM set_aside WHERE person = %s", person)]
 
 
-def count_activations(server: RunningServer, person: str) -> int:
-    """How often this person's twin was activated: each incarnation claims a new epoch."""
-    [[epoch]] = _query(server, "SELECT epoch FROM lease WHERE address = %s", f"twin/{person}")
-    return epoch
-
-
 def facts(server: RunningServer, group: str) -> list[dict[str, Any]]:
     """Every fact of a graph's group, ended or not, by id; times are ISO strings."""
 
