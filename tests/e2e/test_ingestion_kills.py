@@ -127,7 +127,7 @@ def read_projections(server: RunningServer) -> tuple[list[tuple[Any, ...]], list
 def get_idle_queue(http: httpx.Client) -> dict[str, int] | None:
     """Return the queue's counts if no job is waiting or running."""
     queue = http.get("/ingestion").json()
-    return queue if queue["waiting"] + queue["later"] + queue["running"] == 0 else None
+    return queue if queue["waiting"] + queue["running"] == 0 else None
 
 
 @pytest.fixture(scope="module")

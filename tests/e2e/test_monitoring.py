@@ -21,7 +21,7 @@ ERASED = """SELECT 1 FROM event WHERE stream = %s AND kind = 'erased'
             AND NOT EXISTS (SELECT FROM erasure WHERE pending IS NOT NULL)"""
 DAMAGE = (
     "DELETE FROM memory WHERE payload->>'user_id' = %s AND payload->>'data' ~ 'Gaivota'",
-    """UPDATE memory SET payload = payload || '{"data": "x"}'
+    """UPDATE memory SET payload = payload || '{"data": "x", "original_text": "x"}'
        WHERE payload->>'user_id' = %s AND payload->>'data' ~ 'golf'""",
     """INSERT INTO memory SELECT gen_random_uuid(), vector, payload || '{"journal_id": "none"}'
        FROM memory WHERE payload->>'user_id' = %s AND payload->>'data' ~ 'Loves rowing' LIMIT 1""",

@@ -148,7 +148,7 @@ def chat(call: Call, scenario: Scenario) -> str:
     if "?" not in message:
         return "Noted. [statement]"
 
-    evidence = _read_lines(call.turns[0])
+    evidence = {number: line for number, line in _read_lines(call.turns[0]).items() if not line.endswith("?")}
     cited = _find_bearing(evidence, message) or [int(number) for number in evidence]
     sentences = [f"{_say(evidence, [number]).rstrip('.')} [{number}]." for number in cited[:3]]
     return " ".join(sentences or ["I do not know. [unknown]"]) + " [no statement]"
