@@ -75,7 +75,7 @@ function renderModeControls(state) {
     isOpen && debate.proposal && button("Debate again", () => requestPass(state)),
     isUnanswered
       ? button("Switch to a poll", () => switchMode(state, "poll"))
-      : button("Follow with a poll", () => followWithPoll(state)),
+      : (isOpen || state.result?.winner) && button("Follow with a poll", () => followWithPoll(state)),
   ];
 }
 
@@ -85,6 +85,7 @@ function renderModeControls(state) {
  */
 export function renderMediation(state) {
   const { status, debate, room_id: id } = state;
+  if (status === "closed" && !state.result?.winner) return button("Follow with a poll", () => followWithPoll(state));
   if (status !== "open") return null;
   const primary = { class: "primary" };
   if (debate.has_failed) {

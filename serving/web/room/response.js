@@ -68,9 +68,8 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
       ".actions.answer-bar",
       button("Agree", agree, { class: !twinView && "primary" }),
       button("Object", object, { class: Boolean(twinView) && "primary" }),
-      renderDelegation(id, uid, reload),
     ),
-    h("small.answer-terms", AGREEMENT_IS_PUBLIC),
+    h(".actions.answer-terms", h("small", AGREEMENT_IS_PUBLIC), renderDelegation(id, uid, reload)),
   ];
 }
 

@@ -1,4 +1,4 @@
-"""Every button of the chat, offline, in a real browser."""
+"""The chat's buttons, in a real browser."""
 
 from playwright.sync_api import Route, expect
 
@@ -31,11 +31,13 @@ END:VCALENDAR
 """
 
 
-def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    client.create_project("page-tools", client.create_person("hester"), client.create_person("marius"))
-    client.upload("hester", {"notes.md": NOTES, "calendar.ics": CALENDAR})
+def test_every_button_gets_an_answer(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
+    keyless_client.create_project(
+        "page-tools", keyless_client.create_person("hester"), keyless_client.create_person("marius")
+    )
+    keyless_client.upload("hester", {"notes.md": NOTES, "calendar.ics": CALENDAR})
     page = tab.page
-    page.goto(server.url)
+    page.goto(keyless_server.url)
     page.evaluate("sessionStorage.setItem('person', 'hester')")
 
     def use(first: str, *buttons: str, gives: str, fields: dict[str, str] | None = None) -> None:
@@ -46,11 +48,11 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
             tab.press(name)
         expect(page.locator(".answer:last-child:not([aria-busy]) .answer-text")).to_contain_text(gives)
 
-    page.goto(f"{server.url}/#/chat")
+    page.goto(f"{keyless_server.url}/#/chat")
     use("What do you know about me?", gives="walnut")
     use("What is waiting?", gives="Your twin has a question")
-    [question] = client.api.list_questions("hester")
-    client.api.answer_question("hester", question=question.id, answer="that is all")
+    [question] = keyless_client.api.list_questions("hester")
+    keyless_client.api.answer_question("hester", question=question.id, answer="that is all")
     use("What is waiting?", gives="Nothing is waiting")
     use("Search", "Find", fields={"Search for": "sister Clare"}, gives="Bristol")
     use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")

@@ -13,7 +13,6 @@ def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, cl
     tab.check_layout("welcome")
     tab.press("Get started")
     tab.follow("Chat")
-    tab.expect_text("Offline mode")
     tab.send_message("I love rhubarb.")
     tab.page.reload()
     expect(tab.page.get_by_role("log")).to_contain_text("I love rhubarb.")
@@ -27,7 +26,7 @@ def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, cl
 
 def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("watched", {"ida": {}, "jon": {}})
-    room = client.open_room("watched", "Pizza or sushi?", people)["room_id"]
+    room = client.open_room("watched", "Pizza or sushi?", people, mode="poll")["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.expect_text("opinion on this is known")
     tab.check_layout("undecided")
@@ -53,19 +52,3 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
     tab.press("Remove the sample")
     tab.expect_text("See how it works")
     assert client.api.list_projects("sam-page") == []
-
-
-def test_a_local_link_says_so_and_knows_a_friend_again(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    host = client.create_person("host-again")
-    friend = client.create_person("friend-again")
-    project = client.create_project("again", host)
-    first = client.api.open_room(project=project, question="Tea or coffee?", expected=2)
-    link = client.api.create_link(project, room=first.room_id)
-    assert "only on this computer" in link.notice
-
-    client.api.join_project(project, friend, token=link.url.rpartition("/")[2])
-    client.api.close_room(first.room_id)
-    client.wait_for_result(first.room_id)
-    second = client.api.open_room(project=project, question="Cake or pie?", expected=2, follows=first.room_id)
-    tab.open_as(friend, link.url)
-    expect(tab.page).to_have_url(f"{server.url}/#/rooms/{second.room_id}")

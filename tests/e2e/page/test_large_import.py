@@ -16,11 +16,11 @@ WEEKS = 200
 
 
 @pytest.fixture
-def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
+def endpoint(keyless_client: ApiClient) -> Iterator[ModelEndpoint]:
     with ModelEndpoint(reply) as endpoint:
-        client.api.change_settings(llm={"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"})
+        keyless_client.api.change_settings(llm={"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"})
         yield endpoint
-        client.api.change_settings(llm=None)
+        keyless_client.api.change_settings(llm=None)
 
 
 def write_chat(folder: Path, name: str) -> Path:
@@ -41,30 +41,30 @@ def list_read(endpoint: ModelEndpoint) -> list[int]:
 
 
 def test_the_person_sees_the_cost_and_chooses_a_period(
-    server: RunningServer,
-    client: ApiClient,
+    keyless_server: RunningServer,
+    keyless_client: ApiClient,
     tab: Tab,
     endpoint: ModelEndpoint,
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    uid = client.create_person("walker")
+    uid = keyless_client.create_person("walker")
     chat = write_chat(tmp_path, "Walker")
-    preview = client.api.upload(person=uid, files=[chat], dry_run=True)
+    preview = keyless_client.api.upload(person=uid, files=[chat], dry_run=True)
 
     tab.page.add_init_script(f"localStorage.setItem('person', '{uid}')")
-    tab.page.goto(f"{server.url}/#/profile/sources")
+    tab.page.goto(f"{keyless_server.url}/#/profile/sources")
     tab.page.get_by_label("Choose files").set_input_files(chat)
     tab.expect_text("How much should your twin read?")
-    [upload] = client.api.get_ingestion_status(uid).uploads
-    assert upload.upload_id in [release.source for release in client.api.list_releases(uid)]
-    client.api.wait_for_upload(upload.upload_id)
+    [upload] = keyless_client.api.get_ingestion_status(uid).uploads
+    assert upload.upload_id in [release.source for release in keyless_client.api.list_releases(uid)]
+    keyless_client.api.wait_for_upload(upload.upload_id)
     tab.expect_text("tokens, less than US$0.01")
     tab.check_layout("import-estimate")
     assert upload.estimate == preview.estimate
 
-    assert run_cli(["import", "--person", uid, str(chat), "--url", server.url]) == 1
+    assert run_cli(["import", "--person", uid, str(chat), "--url", keyless_server.url]) == 1
     assert "To read it: parley resume-import" in capsys.readouterr().out
     assert list_read(endpoint) == []
 
@@ -77,5 +77,5 @@ def test_the_person_sees_the_cost_and_chooses_a_period(
 
     monkeypatch.setattr("serving.cli.imports._is_terminal", lambda: True)
     monkeypatch.setattr("serving.cli.estimates.prompt", lambda *_, **__: "1")
-    assert run_cli(["resume-import", upload.upload_id, "--url", server.url]) == 0
+    assert run_cli(["resume-import", upload.upload_id, "--url", keyless_server.url]) == 0
     assert list_read(endpoint) == list(range(WEEKS))

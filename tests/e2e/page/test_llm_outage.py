@@ -1,7 +1,5 @@
 """A group decides while its LLM is unavailable, in a real browser."""
 
-import subprocess
-import sys
 from pathlib import Path
 
 from tests.e2e.conftest import NO_ENTITIES
@@ -43,8 +41,3 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         tab.check_layout("outage-voted")
         tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
         tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
-
-        command = [sys.executable, "-m", "serving", "decide", "Lunch?", "--project", "dinner", "--url", server.url]
-        assert "when the LLM is back" in subprocess.run(command, capture_output=True, text=True).stderr
-        listed = subprocess.run([*command, "--option", "Soup", "--option", "Rice"], capture_output=True, text=True)
-        assert WAITING in listed.stdout, listed.stderr

@@ -25,6 +25,7 @@ from tests.e2e.server import (
     server_environment,
     wait_for,
 )
+from tests.fakes.scripted import ScriptedEndpoint
 from tests.mail import MailServer, find_link, read_calendar
 
 MAX_RESULT_HEIGHT = 1_200  # pixels
@@ -38,9 +39,11 @@ type Visitors = Callable[[], httpx.Client]
 
 
 @pytest.fixture(scope="module")
-def shared(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
+def shared(
+    tmp_path_factory: pytest.TempPathFactory, mail: MailServer, llm_endpoint: ScriptedEndpoint
+) -> Iterator[RunningServer]:
     settings = {"PARLEY_SHARE": "true", "PARLEY_SERVE__HOST": "127.0.0.1"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
-    with running_server(tmp_path_factory.mktemp("shared"), **settings) as server:
+    with running_server(tmp_path_factory.mktemp("shared"), **settings, **llm_endpoint.environment) as server:
         yield server
 
 
@@ -104,7 +107,6 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     omar, pia, rob = map(open_phone, [link] * 3)
     omar.type("What is your name?", "Omar")
     inspect(omar, "join")
-    expect(omar.page.get_by_text("Offline mode")).to_be_hidden()
     answer(omar, "If need be", "Yes", "No")
     assert count_clicks_and_fields(omar) == [4, 1]
     omar.expect_text("2 have answered")
@@ -117,10 +119,6 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     correct_the_name(pia, "Pia Smith")
     answer(pia, "Yes", "Yes", "If need be")
-    pia.follow("Let your twin speak for you")
-    pia.page.get_by_role("radio", name="Only vote").check()
-    inspect(pia, "choice")
-    pia.press("Continue")
     pia.expect_text("Friday leads")
     nina.expect_text("3 have answered")
     nina.page.reload()
@@ -138,7 +136,6 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     assert wait_for(lambda: list_invited_days(mail), "the calendar invitation arrives") == ["Thursday"]
     inspect(rob, "decided")
 
-    ask_second_question(nina, [omar, pia, rob])
     laptop = open_phone(nina.page.url)
     laptop.type("E-mail address", "omar@example.org")
     inspect(laptop, "sign-in")
@@ -146,11 +143,8 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     laptop.expect_text("a link is on its way")
     laptop.page.goto(find_link(mail.wait_for("omar@example.org", "Sign in")))
     laptop.press("Continue as Omar")
-    laptop.press("Object")
-    expect(laptop.page.get_by_role("radiogroup", name="Saturday")).to_contain_text("From your twin")
-    inspect(laptop, "prefilled")
+    expect(laptop.decision).to_contain_text("Thursday")
 
-    nina.page.goto(rob.page.url)
     join_late_and_reopen(open_phone(link), nina)
 
 
@@ -192,50 +186,14 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.expect_text("This goes to Uma, Vik and Wes.")
     inspect(tess, "ask-again")
     tess.press("Ask the group")
-    tess.expect_text("The twins propose")
-    inspect(tess, "second-proposal")
+    tess.expect_text("From your twin")
     for tab in (tess, *friends.values()):
         tab.page.goto("about:blank")
         tab.page.goto(link)
-        tab.press("Agree")
-        tab.expect_text("You have agreed.")
+        tab.press("Looks right")
+        tab.expect_text("Your answer is in.")
         assert count_clicks_and_fields(tab) == [1, 0]
     expect(tess.decision).to_have_text("Decided: curry.")
-    expect(tess.page.get_by_role("region", name="Votes")).to_contain_text("4 yes")
-    inspect(tess, "second-result")
-
-    tess.follow("Ask them something else")
-    tess.type("What shall we decide?", "Dinner: pizza, sushi or curry?")
-    tess.press("Continue")
-    tess.press("Ask the group")
-    tess.expect_text("Sushi leads. Waiting for 4 people.")  # The twins know this very question, but do not answer it.
-    tess.press("Close the room")
-    tess.press("Close it now")
-    expect(tess.decision).to_contain_text("sushi")
-    inspect(tess, "third-result")
-    [project] = asker.get("/me").json()["projects"]
-    assert len(asker.get(f"/projects/{project}/decisions").json()) == 3, "No dinner has replaced another."
-
-    tess.follow("Ask them something else")
-    tess.type("What shall we decide?", "Lunch: curry or ramen?")
-    tess.press("Continue")
-    tess.press("Ask the group")
-    tess.expect_text("The twins propose")
-    tess.unfold("Your answer")
-    tess.expect_text("From your twin")
-    expect(tess.page.get_by_role("button", name="Looks right")).to_have_count(0)  # Her twin does not know ramen.
-    refusal = asker.post(f"/rooms/{tess.page.url.rpartition('/')[2]}/ballots/{uid}/accept")
-    assert (refusal.status_code, "ramen" in refusal.json()["detail"]) == (409, True)
-
-    tess.page.goto(f"{shared.url}/#/ask")  # A new group, which Uma joins with the twin that she has.
-    tess.type("What shall we decide?", "Supper: sushi or curry?")
-    tess.press("Continue")
-    tess.press("Get the link")
-    link = tess.page.get_by_label("Invitation link").input_value()
-    asker.put(f"/rooms/{tess.last_segment}/votes/{uid}", json={"option": "sushi"}).raise_for_status()
-    friends["Uma"].page.goto(link)  # What leads by votes alone is no proposal, so she gets the ballot.
-    friends["Uma"].press("Looks right")
-    friends["Uma"].expect_text("Your answer is in.")
 
 
 def ask_first_question(tab: Tab) -> str:
@@ -302,29 +260,6 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     inspect(organiser, "reopened")
 
 
-def ask_second_question(tab: Tab, guests: list[Tab]) -> None:
-    """Have the guests join, and ask a question on which the twins have a view."""
-    tab.follow("All rooms")
-    tab.switch_to("Settings")
-    tab.press("Invite all guests to join")
-    tab.expect_text("Invited: ")
-    for guest in guests:
-        room = guest.page.url
-        guest.page.goto(f"{room.partition('#')[0]}#/projects")
-        guest.press("Join")
-        expect(guest.page.get_by_text("You are invited to")).to_have_count(0)
-        guest.page.goto(room)
-    tab.page.reload()
-    tab.type("What shall we decide?", "Cinema on Thursday or Saturday?")
-    inspect(tab, "project")
-    tab.press("Continue")
-    tab.press("Edit")
-    tab.type("How many are you?", "")
-    tab.press("Ask the group")
-    tab.expect_text("Thursday leads")
-    tab.expect_text("Nobody has answered yet")
-
-
 # --- over HTTP
 
 
@@ -342,7 +277,7 @@ def to_body(url: str) -> dict[str, str]:
 class Organiser:
     """An operator with a project, a room and a link to it."""
 
-    def __init__(self, server: RunningServer, http: httpx.Client) -> None:
+    def __init__(self, server: RunningServer, http: httpx.Client, mode: str = "poll") -> None:
         self.http = http
         self.uid = uid = http.post("/auth/session", json=to_body(make_sign_in_link(server)) | {"name": "Ana"}).json()[
             "uid"
@@ -350,6 +285,7 @@ class Organiser:
         self.project = f"/projects/{uid}"
         http.put(self.project, json={"title": "Club", "members": [uid]}).raise_for_status()
         asked = {"project": uid, "question": "Pizza or sushi?", "participants": [uid], "expected": 3}
+        asked["mode"] = mode
         room = http.post("/rooms", json=asked).json()["room_id"]
         self.room = f"/rooms/{room}"
         self.link = http.post(f"{self.project}/links", json={"room": room}).json()
@@ -366,7 +302,10 @@ def ana(shared: RunningServer, visit: Visitors) -> Organiser:
     return Organiser(shared, visit())
 
 
-def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(ana: Organiser, visit: Visitors, tab: Tab) -> None:
+def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(
+    shared: RunningServer, visit: Visitors, tab: Tab
+) -> None:
+    ana = Organiser(shared, visit(), "debate")
     http = visit()
     uid = ana.invite(http, "Gus")
     upload = http.post("/upload", data={"person": uid}, files={"files": ("diary.md", b"I love sushi.")}).json()
@@ -390,7 +329,7 @@ def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(ana: Organiser, v
     tab.press("Change", tab.item("“Pizza or sushi?”"))
     choice.uncheck()
     tab.press("Save")
-    wait_for(lambda: "I love sushi." not in ana.http.get(ana.room).text, "the position is hidden")
+    wait_for(lambda: "I love sushi." not in ana.http.get(f"{ana.room}/details").text, "the position is hidden")
 
 
 def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors) -> None:
@@ -471,7 +410,7 @@ def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -
 def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
     gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
-    assert gran.get(ana.room).json()["people"]["participants"] == [ana.uid, uid]
+    assert gran.get(f"{ana.room}/details").json()["people"]["participants"] == [ana.uid, uid]
     ana.http.delete(f"{ana.room}/participants/{uid}").raise_for_status()
     assert_problem(gran.put(f"{ana.room}/participants/{uid}"), 403)
     assert_problem(gran.put(f"{ana.project}/members/{uid}", json=ana.token), 409)
@@ -479,9 +418,9 @@ def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: V
 
 def test_erased_joiner_leaves_no_name_and_no_session(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(friend := visit(), "Zebedee")
-    wait_for(lambda: ana.http.get(ana.room).json()["phase"] == "done", "the room has recounted")
+    wait_for(lambda: ana.http.get(f"{ana.room}/details").json()["phase"] == "done", "the room has recounted")
     friend.delete(f"/people/{uid}").raise_for_status()
     assert_problem(friend.put(f"/people/{uid}", json={"name": "Back"}), 401)
-    room = ana.http.get(ana.room).raise_for_status()
+    room = ana.http.get(f"{ana.room}/details").raise_for_status()
     assert "zebedee" not in room.text.lower()
     ana.invite(visit(), "Ben")

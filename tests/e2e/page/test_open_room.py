@@ -12,7 +12,7 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     people = rhea, saul = client.create_group("page-live", {"rhea-live": {}, "saul-live": {}})
-    terms = {"wait_for_people": True, "rules": {"other_options_welcome": True}}
+    terms = {"mode": "poll", "wait_for_people": True, "rules": {"other_options_welcome": True}}
     room = client.open_room("page-live", "Bowling or karaoke?", people, **terms)["room_id"]
     page = tab.page
     tab.open_as(rhea, f"{server.url}/#/rooms/{room}")
@@ -45,9 +45,9 @@ def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the
     client: ApiClient, tab: Tab
 ) -> None:
     people = client.create_group("page-late", {"ada-late": {}, "bo-late": {}})
-    first = client.open_room("page-late", "Pizza or sushi?", people, expected=3)["room_id"]
+    first = client.open_room("page-late", "Pizza or sushi?", people, expected=3, mode="poll")["room_id"]
     link = client.api.create_link("page-late", room=first).url
-    client.api.open_room(project="page-late", question="Bowling or karaoke?", follows=first, expected=3)
+    client.api.open_room(project="page-late", question="Bowling or karaoke?", follows=first, expected=3, mode="poll")
 
     tab.page.goto(link)
     tab.follow("Pizza or sushi?")
@@ -61,27 +61,28 @@ def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the
     tab.press("Send my answer")
     expect(tab.page.get_by_role("row", name="Bowling")).to_contain_text("1 yes")
 
-    third = client.api.open_room(project="page-late", question="Tea or coffee?", follows=first, expected=3)
+    third = client.api.open_room(project="page-late", question="Tea or coffee?", follows=first, expected=3, mode="poll")
     tab.page.goto(link)
     tab.follow("Tea or coffee?")
     tab.page.wait_for_url(f"**/rooms/{third.room_id}")
 
 
-def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    people = wren, _ = client.create_group("page-unnamed", {"wren": {}, "yuri": {}})
-    client.ask(wren, "I am allergic to shellfish.")
-    room = client.open_room("page-unnamed", "Snack: prawns, dumplings or apples?", people, wait_for_people=True)[
-        "room_id"
-    ]
-    tab.open_as(wren, f"{server.url}/#/rooms/{room}")
+def test_a_public_vote_does_not_publish_the_twins_veto(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    people = wren, _ = keyless_client.create_group("page-unnamed", {"wren": {}, "yuri": {}})
+    keyless_client.ask(wren, "I am allergic to shellfish.")
+    room = keyless_client.open_room(
+        "page-unnamed", "Snack: prawns, dumplings or apples?", people, wait_for_people=True
+    )["room_id"]
+    tab.open_as(wren, f"{keyless_server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("radiogroup", name="prawns").get_by_label("No", exact=True)).to_be_checked()
     tab.expect_text("may guess at a limit")
     tab.mark("apples", "Yes")
     tab.press("Send my answer")
     expect(tab.page.get_by_role("row", name="Apples")).to_contain_text("1 yes")
     expect(tab.page.get_by_role("row", name="Prawns")).not_to_contain_text("1 no")
-    tab.unfold("Why?")
-    tab.expect_text("Ruled out: prawns")
+    expect(tab.page.get_by_role("row", name="Prawns")).to_contain_text("Ruled out")
 
 
 def test_the_organiser_accepts_the_best_attended_time_and_reopens(

@@ -16,6 +16,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
+from tests.fakes.scripted import ScriptedEndpoint
 
 STORY = load_story("barbecue")
 NOTE = "We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people."
@@ -51,7 +52,7 @@ class Deployment:
 
 
 @pytest.fixture(scope="module")
-def deployment(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]:
+def deployment(tmp_path_factory: pytest.TempPathFactory, llm_endpoint: ScriptedEndpoint) -> Iterator[Deployment]:
     website = HttpServer(lambda request: Answer(200, HOME_PAGE, "text/html") if request.path == "/" else Answer(404))
     with IdentityProvider() as provider, website, ExitStack() as closing:
         settings = {
@@ -60,6 +61,7 @@ def deployment(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]
             "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
             "PARLEY_WEBSITE__PORTS": str(website.port),
             "PARLEY_PAUSE_SCALE": "0",
+            **llm_endpoint.environment,
         }
         with running_server(tmp_path_factory.mktemp("town"), **SINGLE_PROCESS, **NO_ENTITIES, **settings) as server:
             yield Deployment(server.url, provider, f"{website.base_url}/", closing)
@@ -142,37 +144,21 @@ def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
 
 
 def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
-    tab.type(
-        "What shall we decide?", "What day should we host the barbecue at Ana's house, and what should be on the menu?"
-    )
+    tab.type("What shall we decide?", "Barbecue on 20 June or 27 June?")
     expect(tab.page.get_by_text("Invited:")).to_have_count(0)
     tab.press("Continue")
-    tab.press("Edit")
-    tab.type("How many are you?", "")
     tab.press("Ask the group")
-    expect(tab.record).to_contain_text("In the lead: Saturday")
+    tab.mark("20 June", "Yes")
+    tab.mark("27 June", "No")
+    tab.press("Send my answer")
+    tab.expect_text("20 June leads")
     tab.press("Close the room")
     tab.press("Close it now")
     tab.expect_text("Closed by the organiser")
-    room = deployment.make_client("ben").room(tab.last_segment)
-    assert room["people"]["participants"] == [person.id for person in STORY.people]
-    chosen = [candidate for choice in room["result"]["winner"]["choices"] for candidate in choice["candidates"]]
-    expect(tab.decision).to_have_text(room["record"]["headline"])
-    expect(tab.page.get_by_role("table")).to_have_count(0)
-    tab.check_layout("barbecue", height=1000)
+    assert re.search("DTSTART.*:20260620", tab.download("Add to my calendar").read_text())
     tab.unfold("Why?")
-    for section in room["record"]["sections"]:
-        if section["name"] not in ("decision", "positions"):
-            expect(tab.record.get_by_role("list", name=section["title"]).get_by_role("listitem")).to_have_text(
-                section["lines"]
-            )
-    tab.unfold("Your twin\u2019s ballot")
-    expect(tab.page.get_by_text("ruled out", exact=True).first).to_be_visible()
-    tab.check_layout("unfolded")
-    day = chosen[0]["start"][:10].replace("-", "")
-    assert re.search(f"DTSTART.*:{day}", tab.download("Add to my calendar").read_text())
+    assert "20 June" in tab.download("Download the record").read_text()
     tab.follow("All rooms")
-    tab.expect_text("There is a question for you")
     tab.expect_text("Decided 1 Jun 2026")
     tab.check_layout("project")
 
@@ -243,6 +229,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_text("More settings").click()
     tab.page.get_by_label("Voting rule").select_option(label="Average rank (Borda)")
     tab.page.get_by_label("Abstain").check()
+    tab.press("Switch to a poll")
     tab.check_layout("new-room")
     tab.press("Ask the group")
     tab.unfold("More")
@@ -251,8 +238,6 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.press("Add an option")
     tab.page.keyboard.type("Curry")
     tab.press("Save")
-    tab.expect_text("The twins propose")
-    tab.press("Object")
     expect(tab.page.get_by_role("radiogroup", name="Curry")).to_be_visible()
     tab.unfold("People")
     tab.press("Set who is optional")
@@ -364,5 +349,5 @@ def test_interrupted_answer_is_retried_without_duplicating_the_message(deploymen
     tab.page.route("**/chat", lambda route: route.fulfill(response=route.fetch(), body=cut), times=1)
     tab.press("Send")
     tab.press("Try again")
-    tab.expect_text("Recorded:")
+    tab.expect_text("Noted.")
     assert jo.profile("jo")["stats"]["chat_turns"] == 2

@@ -6,14 +6,16 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 
 
-def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    others = [client.create_person(uid) for uid in ("sam", "tess", "ugo")]
+def test_privacy_from_onboarding_to_a_deleted_room(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    others = [keyless_client.create_person(uid) for uid in ("sam", "tess", "ugo")]
     for uid in others:
-        client.ask(uid, "I love pizza.")
-    client.ask("sam", "I am allergic to shrimp.")
-    client.ask("ugo", "I hate soup.")
+        keyless_client.ask(uid, "I love pizza.")
+    keyless_client.ask("sam", "I am allergic to shrimp.")
+    keyless_client.ask("ugo", "I hate soup.")
     page = tab.page
-    page.goto(server.url)
+    page.goto(keyless_server.url)
     tab.type("What is your name?", "Rosalind")
     tab.press("Get started")
     tab.press("Fill in the form")
@@ -43,14 +45,16 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.switch_to("Settings")
     tab.follow("What my twin may share here")
     [allergy] = (
-        entry.id for entry in client.api.get_profile("rosalind").entries if "peanut" in entry.description.lower()
+        entry.id
+        for entry in keyless_client.api.get_profile("rosalind").entries
+        if "peanut" in entry.description.lower()
     )
-    client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
+    keyless_client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
     expect(page.get_by_role("heading", name="Your twin in Secret supper")).to_be_visible()
     project = page.url.rpartition("/")[2]
     for uid in ("sam", "ugo"):
-        client.api.change_disclosure(uid, project, mode="only_vote")
-    page.goto(f"{server.url}/#/projects/{project}/decisions")
+        keyless_client.api.change_disclosure(uid, project, mode="only_vote")
+    page.goto(f"{keyless_server.url}/#/projects/{project}/decisions")
     page.get_by_text("A brief from the twins").click()
     tab.press("Get the brief")
     tab.expect_text("No decision stands yet.")
@@ -61,8 +65,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.check_layout("brief")
 
     issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
-    room = client.decide(project, "What shall we eat?", ["rosalind", *others], issues=issues)["room_id"]
-    page.goto(f"{server.url}/#/rooms/{room}")
+    room = keyless_client.decide(project, "What shall we eat?", ["rosalind", *others], issues=issues)["room_id"]
+    page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     tab.expect_text("A decision may not work for you")
     tab.check_layout("secret-room")
@@ -79,11 +83,11 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.expect_text("Sam, Tess and Ugo")
     tab.expect_text("Who likes pizza?")
     tab.check_layout("privacy")
-    client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "use"}).raise_for_status()
-    page.goto(f"{server.url}/#/rooms/{room}")
+    keyless_client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "use"}).raise_for_status()
+    page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     tab.press("Reopen the decision")
-    wait_for(lambda: client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
+    wait_for(lambda: keyless_client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
 
     tab.unfold("More")
@@ -95,4 +99,4 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.press("Delete permanently")
     tab.expect_text("The room is deleted")
     tab.check_layout("deleted")
-    assert_problem(client.http.get(f"/rooms/{room}"), 404)
+    assert_problem(keyless_client.http.get(f"/rooms/{room}"), 404)

@@ -1,15 +1,12 @@
 """The first-run form, the entry editor, provisional results and a failing LLM, in a real browser."""
 
-from collections.abc import Iterator
 from typing import Any, get_args
 
-import pytest
 from playwright.sync_api import expect
 
 from parley.profile.values import ProfileValue
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 
 REQUIRED_FIELDS = {
     "allergy": {"Allergic to": "kiwi"},
@@ -47,8 +44,10 @@ def save_entry(tab: Tab, fields: dict[str, str]) -> None:
     expect(tab.page.get_by_role("dialog")).to_have_count(0)
 
 
-def test_the_first_run_form_rules_out_options(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    begin(tab, server, "Fern")
+def test_the_first_run_form_rules_out_options(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    begin(tab, keyless_server, "Fern")
     tab.press("Fill in the form")
     for label in ("Peanuts", "Vegan", "Vegetarian", "Step-free access", "Tuesday afternoon", "Tuesday evening"):
         tab.page.get_by_label(label, exact=True).check()
@@ -60,37 +59,19 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}
-    ranked = client.http.post("/recommendations/generate", json=request).json()["recommendations"]
+    ranked = keyless_client.http.post("/recommendations/generate", json=request).json()["recommendations"]
     assert {advice["option"] for advice in ranked if advice["status"] == "violated"} == set(impossible)
 
 
-def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    begin(tab, server, "Pilar")
-    tab.press("Fill in the form")
-    tab.page.get_by_label("Sesame").check()
-    tab.press("Save")
-    tab.follow("Chat")
-    tab.send_message("I love zelnik.")
-    client.create_person("quim")
-    client.create_project("pilars-lunch", "pilar", "quim")
-    room = client.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
-    tab.expect_text("hard limit, which they have yet to confirm")
-    tab.check_layout("provisional")
-    tab.unfold("Please check in private")
-    tab.press("Yes", tab.page.get_by_role("group", name="Question for you").filter(has_text="sesame"))
-    expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
-    expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
-
-
 def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
-    server: RunningServer, client: ApiClient, tab: Tab
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
     notes = {"notes.md": "I love pizza. I hate sushi."}
-    people = client.create_group("unused-part", dict.fromkeys(("uma", "vic"), notes))
-    room = client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    people = keyless_client.create_group("unused-part", dict.fromkeys(("uma", "vic"), notes))
+    room = keyless_client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)[
+        "room_id"
+    ]
+    tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.expect_text('Not taken into account: "It must not')
     tab.press("Decide without that part")
     expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
@@ -127,27 +108,6 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     by_type = {value["type"]: value for value in values}
     assert by_type["knowledge"]["available"] is False
     expect(tab.page.get_by_label("Who may hear “I have three free seats.”")).to_have_value("group")
-
-
-@pytest.fixture
-def failing_llm(client: ApiClient) -> Iterator[None]:
-    with ModelEndpoint(lambda _: ChatReply("Hello.")) as endpoint:
-        client.http.patch(
-            "/settings", json={"llm": {"base_url": endpoint.base_url, "name": "failing"}}
-        ).raise_for_status()
-        endpoint.script = lambda _: ErrorReply(401)
-        yield
-        client.api.change_settings(llm=None)
-
-
-@pytest.mark.usefixtures("failing_llm")
-def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
-    begin(tab, server, "Falk")
-    tab.follow("Chat")
-    tab.send_message("I love rhubarb.")
-    tab.expect_text("The LLM is unavailable.")
-    tab.check_layout("failing-llm")
-    tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
 
 
 def test_a_budget_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:

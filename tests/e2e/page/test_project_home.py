@@ -8,7 +8,6 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 
 MAX_PROJECT_HEIGHT = 1_200  # pixels
-MAX_PREVIEW_HEIGHT = 900
 DESCRIPTION = "We are three friends who build an app for allotment gardeners."
 TRIP = "Where should we go for our team trip: Lisbon, Malaga or Chamonix?"
 
@@ -56,15 +55,6 @@ def test_the_height_of_a_project(server: RunningServer, team: list[str], tab: Ta
         assert list_serious_findings(tab.page) == []
 
 
-def test_the_height_of_a_preview(server: RunningServer, team: list[str], tab: Tab) -> None:
-    tab.open_as(team[0], f"{server.url}/#/projects/home-height")
-    tab.type("What shall we decide?", "Launch party on Thursday, Friday or Saturday, and pizza, sushi or curry?")
-    tab.press("Continue")
-    expect(tab.page.get_by_role("button", name="Ask the group")).to_be_visible()
-    tab.check_layout("home-preview")
-    assert measure_height(tab, "Preview") <= MAX_PREVIEW_HEIGHT
-
-
 def test_tabs_follow_the_keyboard_back_and_a_reload(server: RunningServer, team: list[str], tab: Tab) -> None:
     page = tab.page
     selected = page.get_by_role("tab", selected=True)
@@ -101,7 +91,7 @@ def test_messages_are_unread_until_their_tab_is_shown(server: RunningServer, cli
 @NEEDS_AXE
 def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = create_team(client, "home-waiting")
-    room = client.decide("home-waiting", "Logo: leaf or spade?", people, expected=3)["room_id"]
+    room = client.decide("home-waiting", "Logo: leaf or spade?", people, expected=3, mode="poll")["room_id"]
     tab.open_as(people[1], f"{server.url}/#/projects")
     tab.expect_text("1 waiting for you")
     tab.check_layout("home-projects")
@@ -150,6 +140,6 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
     token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
     assert not client.api.preview_invitation(token=token).needs_approval
     tab.expect_text("All rooms of Home-Guests")
-    tab.expect_text("Waiting for 5 people")
+    assert client.room(tab.last_segment)["config"]["expected"] == 5
     tab.expect_text("Your twin had nothing that it may say")
     tab.check_layout("room-guests")

@@ -22,17 +22,18 @@ def test_a_preview_is_a_short_summary_with_each_date_once(server: RunningServer,
     assert tab.page.evaluate("document.documentElement.scrollHeight") <= MAX_PREVIEW_HEIGHT
     tab.check_layout("summary")
 
+    tab.press("Switch to a poll")
     tab.press("Ask the group")
     expect(tab.page.get_by_role("radiogroup", name="20 June").get_by_text("Jun")).to_have_text(["Sat 20 Jun"])
 
 
 def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
-    server: RunningServer, client: ApiClient, tab: Tab
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
-    people = [client.create_person(uid, timezone="America/New_York") for uid in ("nell-form", "otis-form")]
-    project = client.create_project("page-form", *people)
+    people = [keyless_client.create_person(uid, timezone="America/New_York") for uid in ("nell-form", "otis-form")]
+    project = keyless_client.create_project("page-form", *people)
     page = tab.page
-    tab.open_as(people[0], f"{server.url}/#/projects/{project}")
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/{project}")
     tab.type("What shall we decide?", "What would make a good day for a barbecue, and what should be on the menu?")
     held = list[Route]()
     page.route("**/rooms/preview", lambda route: held.append(route), times=1)
@@ -59,14 +60,14 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     expect(page.get_by_label("Food or drink")).to_be_checked()
     page.get_by_label("A place or an activity").check()
     tab.check_layout("preview")
-    assert client.api.list_rooms(project=project) == []
+    assert keyless_client.api.list_rooms(project=project) == []
 
     tab.press("Ask the group")
     tab.expect_text("Waiting for 2 people")
-    room = client.room(tab.last_segment)
+    room = keyless_client.room(tab.last_segment)
     expect(page.get_by_role("heading", level=1)).to_have_text("Autumn barbecue")
     expect(page.get_by_text(room["question"])).to_have_count(1)
-    assert [listed.title for listed in client.api.list_rooms(project=project)] == ["Autumn barbecue"]
+    assert [listed.title for listed in keyless_client.api.list_rooms(project=project)] == ["Autumn barbecue"]
     menu, days = (issue["candidates"] for issue in room["understanding"]["issues"])
     assert room["understanding"]["topics"] == ["food", "place"]
     assert [dish["label"] for dish in menu] == ["Corn", "Ribs"]
@@ -92,9 +93,9 @@ def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
         {"label": "Stew"},
     ]
     issues = [{"name": "dish", "options": options}]
-    room = client.open_room("page-draft", "Lunch on Friday at 1pm?", people, issues=issues, confirm=True, expected=2)[
-        "room_id"
-    ]
+    room = client.open_room(
+        "page-draft", "Lunch on Friday at 1pm?", people, issues=issues, confirm=True, expected=2, mode="poll"
+    )["room_id"]
     tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
     tab.item("Salad").get_by_role("textbox").fill("Satay")
     tab.item("Piza").get_by_role("textbox").fill("Pizza")
@@ -112,11 +113,11 @@ def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
 
 
 def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
-    server: RunningServer, client: ApiClient, tab: Tab
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
     notes = {"notes.md": "I love pizza. I dislike sushi."}
-    people = client.create_group("page-drop", {"rita-drop": notes, "sam-drop": notes})
-    tab.open_as(people[0], f"{server.url}/#/projects/page-drop")
+    people = keyless_client.create_group("page-drop", {"rita-drop": notes, "sam-drop": notes})
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-drop")
     tab.type("What shall we decide?", "Which should we drop from the menu: pizza or sushi?")
     tab.press("Continue")
     tab.expect_text("Assumed: the best-liked option wins.")
@@ -124,8 +125,8 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.page.get_by_label("Drop the least-liked option instead").check()
     tab.check_layout("drop-preview")
     tab.press("Ask the group")
-    tab.press("Agree")
-    client.api.accept_ballot(tab.last_segment, people[1], delegate=True)
+    tab.press("Looks right")
+    keyless_client.api.accept_ballot(tab.last_segment, people[1], delegate=True)
     expect(tab.decision).to_contain_text('dropping "sushi"')
     tab.check_layout("drop-result")
     tab.unfold("More")
@@ -138,10 +139,12 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.check_layout("drop-reversed")
 
 
-def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_tasks_get_a_period_and_rules_and_then_a_timeline(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
     notes = {"notes.md": "I can work at most 10 hours a week."}
-    people = client.create_group("page-timeline", {"rae": notes, "sol": notes})
-    tab.open_as(people[0], f"{server.url}/#/projects/page-timeline")
+    people = keyless_client.create_group("page-timeline", {"rae": notes, "sol": notes})
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-timeline")
     tab.type("What shall we decide?", "Split: sand the boat (12 h), then paint it (14 h)")
     tab.press("Continue")
     tab.expect_text("over which period?")
@@ -155,5 +158,5 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer,
 
     rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
     expect(rows).to_contain_text(["6 Jul to 16 Jul", "17 Jul to 31 Jul · 14 h · after sand the boat"])
-    assert client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
+    assert keyless_client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
     tab.check_layout("task-timeline")

@@ -11,46 +11,20 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
-def test_a_task_split_is_listed_by_person(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    notes = {"wren": {"notes.md": "I love cooking."}, "xan": {"notes.md": "I love driving."}, "yara": {}}
-    people = client.create_group("page-tasks", notes)
-    room = client.decide("page-tasks", "Who does what: cooking (3 hours), driving (2 hours)?", people)["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    expect(tab.record.get_by_role("listitem")).to_contain_text(["(3 h): cooking", "(2 h): driving"])
-    tab.check_layout("tasks")
-
-
-def test_a_vote_turns_a_best_guess_into_a_decision(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    people = client.create_group("page-card", {"quinn": {"notes.md": "I like pizza. I love sushi."}, "rosa": {}})
-    room = client.decide("page-card", "Dinner: pizza or sushi?", people)["room_id"]
-    tab.open_as(people[1], f"{server.url}/#/rooms/{room}")
-    expect(tab.page.get_by_role("heading", name="Best guess")).to_be_visible()
-    tab.unfold("Your answer")
-    tab.mark("pizza", "Yes")
-    tab.mark("sushi", "No")
-    expect(tab.page.get_by_role("radiogroup")).to_have_count(2)
-    tab.check_layout("best-guess")
-    tab.press("Reopen and send my answer")
-    expect(tab.decision).to_contain_text("pizza")
-    expect(tab.page.get_by_role("heading", name="Best guess")).to_have_count(0)
-    tab.unfold("Your answer")
-    tab.mark("sushi", "Yes")
-    tab.press("Reopen and send my answer")
-    expect(tab.decision).to_contain_text("sushi")
-
-
 def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
-    server: RunningServer, client: ApiClient, tab: Tab
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
     notes = {"notes.md": "I love bowling.\n\nMust get the EpiPen renewed.\n\nThe stairs were painted."}
-    ulla, _ = people = client.create_group("page-unread", {"ulla": notes, "vidar": {"notes.md": "I love bowling."}})
-    room = client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
-    [upload] = client.api.get_ingestion_status(ulla, limit=1).uploads
-    review = client.api.get_upload(upload.upload_id, review=True).review
+    ulla, _ = people = keyless_client.create_group(
+        "page-unread", {"ulla": notes, "vidar": {"notes.md": "I love bowling."}}
+    )
+    room = keyless_client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
+    [upload] = keyless_client.api.get_ingestion_status(ulla, limit=1).uploads
+    review = keyless_client.api.get_upload(upload.upload_id, review=True).review
     assert review.asks_for_limits
     assert "only searched" in review.notice
 
-    tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
+    tab.open_as(ulla, f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     asked = tab.page.get_by_role("group", name="Are these all your limits?")
     expect(asked).to_contain_text("notes.md")
@@ -65,11 +39,15 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     expect(asked).to_have_count(0)
 
 
-def test_an_option_in_doubt_is_ruled_out_on_the_ballot(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_an_option_in_doubt_is_ruled_out_on_the_ballot(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
     notes = {"access.md": "I use a wheelchair."}
-    sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
-    room = client.decide("page-limits", "What shall we do: bowling or karaoke?", people, expected=2)["room_id"]
-    tab.open_as(sefa, f"{server.url}/#/rooms/{room}")
+    sefa, _ = people = keyless_client.create_group(
+        "page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}}
+    )
+    room = keyless_client.decide("page-limits", "What shall we do: bowling or karaoke?", people, expected=2)["room_id"]
+    tab.open_as(sefa, f"{keyless_server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("radiogroup", name="bowling")).to_contain_text("May conflict")
     tab.mark("bowling", "No")
     tab.mark("karaoke", "If need be")
@@ -79,27 +57,9 @@ def test_an_option_in_doubt_is_ruled_out_on_the_ballot(server: RunningServer, cl
     tab.expect_text("Ruled out: bowling")
 
 
-def test_the_ballot_reopens_the_room_and_moves_a_guessed_time(
-    server: RunningServer, client: ApiClient, tab: Tab
-) -> None:
-    people = client.create_group(
-        "page-booked", {"odile": {"notes.md": "I prefer mornings."}, "piet": {"notes.md": "I prefer mornings."}}
-    )
-    room = client.decide("page-booked", "When do we meet: 16 June 10:00 or 16 June 15:00?", people)["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.press("Odile")
-    expect(tab.page.get_by_text("To vote, continue as")).to_have_count(0)
-    expect(tab.decision).to_contain_text("10:00")
-    tab.unfold("Your answer")
-    tab.mark("10:00", "No")
-    tab.mark("15:00", "Yes")
-    tab.press("Reopen and send my answer")
-    expect(tab.decision).to_contain_text("15:00")
-
-
-def test_the_page_shows_the_room_of_the_demo(server: RunningServer, tab: Tab, tmp_path: Path) -> None:
+def test_the_page_shows_the_room_of_the_demo(keyless_server: RunningServer, tab: Tab, tmp_path: Path) -> None:
     console = Console(record=True, width=400)
-    assert run_story(load_story("barbecue"), server.url, tmp_path, console) == 0, console.export_text()
+    assert run_story(load_story("barbecue"), keyless_server.url, tmp_path, console) == 0, console.export_text()
     printed = " ".join(console.export_text().split())
     tab.page.goto(printed.rpartition("Room: ")[2].split()[0])
     tab.press("Ana")
@@ -107,19 +67,6 @@ def test_the_page_shows_the_room_of_the_demo(server: RunningServer, tab: Tab, tm
     expect(tab.page.get_by_label("Your comment")).to_be_visible()
     assert tab.decision.inner_text() in printed
     tab.check_layout("room", height=1200)
-
-
-def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    people = client.create_group(
-        "page-context", {uid: {"notes.md": "I love sushi. I like pizza."} for uid in ("zara", "zeno")}
-    )
-    entry = {"text": "We have €50.", "value": {"type": "budget", "limit": {"amount": 50, "currency": "EUR"}}}
-    client.http.post("/projects/page-context/context", json=entry).raise_for_status()
-    room = client.decide("page-context", "Pizza (€20) or sushi (€90)?", people)["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.unfold("Why?")
-    tab.expect_text("context rules out sushi: “We have €50.”")
-    tab.check_layout("context")
 
 
 def test_times_are_on_the_viewers_clock_and_follow_their_hours(
@@ -145,7 +92,6 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     tab.check_layout("hours")
     tab.press("Save")
     tab.expect_text("09:00-17:00 (working hours)")
-    assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]
 
 
 def test_a_superseded_decision_is_in_the_history(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -13,9 +13,9 @@ def open_as(tab: Tab, url: str, uid: str) -> None:
     tab.page.goto(url)
 
 
-def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    client.upload(uid := client.create_person("operating"), {"notes.md": OPERA})
-    open_as(tab, server.url, uid)
+def test_the_operator_connects_an_llm(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
+    keyless_client.upload(uid := keyless_client.create_person("operating"), {"notes.md": OPERA})
+    open_as(tab, keyless_server.url, uid)
     tab.expect_text("Offline mode: no LLM is connected")
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
@@ -27,7 +27,7 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
                 tab.type(label, text)
             tab.press("Test and connect")
             expect(tab.page.get_by_role("dialog")).to_contain_text("too weak")
-            assert client.http.get("/server").json()["model"] is None
+            assert keyless_client.http.get("/server").json()["model"] is None
             tab.check_layout("settings-weak")
             tab.press("Connect anyway")
             expect(tab.page.get_by_label("API key")).to_have_value("")
@@ -45,7 +45,7 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
             tab.press("Go offline")
             tab.expect_text("Offline mode: no LLM is connected")
         finally:
-            client.api.change_settings(llm=None)
+            keyless_client.api.change_settings(llm=None)
 
 
 def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer, client: ApiClient, tab: Tab) -> None:

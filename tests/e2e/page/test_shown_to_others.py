@@ -14,7 +14,7 @@ def room(client: ApiClient) -> str:
     """A decision that conflicts with an allergy that Ana has stated since."""
     notes = {"notes.md": "I love satay. I hate pizza."}
     people = client.create_group("shown", {"ana": notes, "ben": notes})
-    room = client.decide("shown", "Dinner: peanut satay or pizza?", people)["room_id"]
+    room = client.decide("shown", "Dinner: peanut satay or pizza?", people, mode="poll")["room_id"]
     client.ask(ANA, "I am allergic to peanuts.")
     wait_for(lambda: client.api.get_news(ANA)["shown"].waiting, "the conflict waits for her")
     return room

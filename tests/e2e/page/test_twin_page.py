@@ -11,6 +11,7 @@ from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.extraction import answer_extraction
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 FILES = sorted((REPOSITORY / "tests/fixtures/everyday").iterdir())
 PLAIN_STATEMENTS = (
@@ -36,10 +37,12 @@ def import_files(tab: Tab, files: list[Path]) -> None:
     expect(tab.page.get_by_text("still reading")).to_have_count(0)
 
 
-def test_the_page_stays_short_after_four_files(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    uid = client.create_person("tomasz-page", "Tomasz Wilk", aliases=["Tomasz"])
-    client.create_project("soil-lab", uid)
-    tab.open_as(uid, server.url)
+def test_the_page_stays_short_after_four_files(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    uid = keyless_client.create_person("tomasz-page", "Tomasz Wilk", aliases=["Tomasz"])
+    keyless_client.create_project("soil-lab", uid)
+    tab.open_as(uid, keyless_server.url)
     tab.expect_text("Not available: it needs an LLM")
     tab.check_layout("twin-empty")
     import_files(tab, FILES)
@@ -50,27 +53,29 @@ def test_the_page_stays_short_after_four_files(server: RunningServer, client: Ap
     tab.check_layout("twin")
     assert measure_height(tab) <= MAX_HEIGHT
 
-    client.ask(uid, PLAIN_STATEMENTS)  # An LLM finds more in such files than the offline rules do.
+    keyless_client.ask(uid, PLAIN_STATEMENTS)  # An LLM finds more in such files than the offline rules do.
     tab.page.reload()
     tab.expect_text("Allergic to peanut")
     tab.check_layout("twin-full")
     assert measure_height(tab) <= MAX_HEIGHT
 
 
-def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    uid = client.create_person("cora-page")
-    client.upload(uid, {"me.md": "I am allergic to kiwi.\n\nI love jazz.\n\nI like chess."})
-    tab.open_as(uid, server.url)
+def test_a_person_confirms_and_corrects(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
+    uid = keyless_client.create_person("cora-page")
+    keyless_client.upload(uid, {"me.md": "I am allergic to kiwi.\n\nI love jazz.\n\nI like chess."})
+    tab.open_as(uid, keyless_server.url)
     tab.press("Change", tab.item("I like jazz and chess."))
     tab.check_layout("twin-correct")
     tab.press("Not me", tab.page.get_by_role("group", name="Likes chess"))
     expect(tab.item("I like jazz.")).to_be_visible()
     tab.press("Yes, that\u2019s me")
     tab.expect_text("Your twin asks again when this changes.")
-    stored = {entry.description: (entry.status, entry.audience) for entry in client.api.get_profile(uid).entries}
+    stored = {
+        entry.description: (entry.status, entry.audience) for entry in keyless_client.api.get_profile(uid).entries
+    }
     assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "group")}
 
-    client.ask(uid, "I am vegan.")
+    keyless_client.ask(uid, "I am vegan.")
     tab.page.reload()
     expect(tab.entry("Vegan")).to_contain_text("not confirmed")
     expect(tab.entry("kiwi")).not_to_contain_text("not confirmed")
@@ -88,7 +93,7 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
     tab.press("Change", tab.entry("rather pay more"))
     tab.press("Delete")
     expect(tab.entry("rather pay more")).to_have_count(0)
-    assert [value.text for value in client.api.get_profile(uid).summary.account] == ["I like jazz."]
+    assert [value.text for value in keyless_client.api.get_profile(uid).summary.account] == ["I like jazz."]
 
 
 def test_many_entries_are_folded_and_searched_by_category(server: RunningServer, client: ApiClient, tab: Tab) -> None:
@@ -118,9 +123,11 @@ def test_many_entries_are_folded_and_searched_by_category(server: RunningServer,
     tab.check_layout("twin-search")
 
 
-def test_only_the_operator_is_offered_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_only_the_operator_is_offered_an_llm(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
     offer = tab.page.get_by_role("link", name="Connect an LLM")
-    tab.page.goto(server.url)
+    tab.page.goto(keyless_server.url)
     expect(offer).to_be_visible()
     tab.check_layout("first-visit")
     tab.type("What is your name?", "Opal")
@@ -129,7 +136,7 @@ def test_only_the_operator_is_offered_an_llm(server: RunningServer, client: ApiC
     expect(ways).to_have_count(3)
     expect(offer).to_be_visible()
 
-    token = issue_local_token(server.state, client.create_person("milo-page"))
+    token = issue_local_token(keyless_server.state, keyless_client.create_person("milo-page"))
     tab.page.set_extra_http_headers({"Authorization": f"Bearer {token}"})
     tab.page.reload()
     expect(tab.page.get_by_role("link", name="Account of Milo")).to_be_visible()
@@ -141,24 +148,24 @@ def interview(request: Request) -> ChatReply:
     return ChatReply(answer_extraction(request.prompt, []) if request.schema_name else f"{QUESTION} [chat]")
 
 
-def test_one_tap_starts_the_interview(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_one_tap_starts_the_interview(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(replies={"Interview me": f"{QUESTION} [chat]"}))
     uid = client.create_person("ines-page")
-    with ModelEndpoint(interview) as endpoint:
-        client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}).raise_for_status()
-        try:
-            tab.open_as(uid, server.url)
-            tab.press("Five-minute interview")
-            tab.expect_text("Not quite")
-            tab.check_layout("interview")
-            tab.page.reload()
-            tab.expect_text(QUESTION)
-            assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
-        finally:
-            client.http.patch("/settings", json={"llm": None}).raise_for_status()
+    tab.open_as(uid, server.url)
+    tab.press("Five-minute interview")
+    tab.expect_text("Not quite")
+    tab.check_layout("interview")
+    tab.page.reload()
+    tab.expect_text(QUESTION)
+    assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
 
 
-def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    uid = client.create_person("stan-page")
+def test_stop_ends_an_answer_and_frees_the_chat(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
+) -> None:
+    uid = keyless_client.create_person("stan-page")
     may_go_on = Event()
 
     def ramble(request: Request) -> ChatReply:
@@ -167,10 +174,12 @@ def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: A
         return ChatReply("A **long** story.\n\n" + "It goes on. " * 40, words_per_piece=60, hold=may_go_on)
 
     with ModelEndpoint(ramble) as endpoint:
-        client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}).raise_for_status()
+        keyless_client.http.patch(
+            "/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}
+        ).raise_for_status()
         try:
-            client.ask(uid, "Hello")  # A self-hosted model's first answer is not streamed.
-            tab.open_as(uid, f"{server.url}/#/chat")
+            keyless_client.ask(uid, "Hello")  # A self-hosted model's first answer is not streamed.
+            tab.open_as(uid, f"{keyless_server.url}/#/chat")
             tab.type("Message", "Tell me a story")
             tab.press("Send")
             expect(tab.page.locator(".answer strong")).to_have_text("long")
@@ -181,4 +190,4 @@ def test_stop_ends_an_answer_and_frees_the_chat(server: RunningServer, client: A
             expect(tab.send_message("Never mind")).to_contain_text(QUESTION)
         finally:
             may_go_on.set()
-            client.http.patch("/settings", json={"llm": None}).raise_for_status()
+            keyless_client.http.patch("/settings", json={"llm": None}).raise_for_status()
