@@ -72,7 +72,7 @@ def test_a_whole_negotiation_on_a_phone(
     messages = tab.page.get_by_role("article")
     expect(messages.last).to_contain_class("is-reply beneath")
     expect(messages.nth(3)).to_contain_text("Who could clear a review queue?")
-    expect(tab.page.get_by_role("status").get_by_text("are at work")).to_be_in_viewport(ratio=1)
+    expect(tab.page.get_by_role("status").get_by_text("are debating")).to_be_in_viewport(ratio=1)
     expect(tab.record).to_be_hidden()
     tab.check_layout("live")
 
