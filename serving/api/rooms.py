@@ -323,6 +323,7 @@ async def _configure_without_project(services: Services, body: PreviewIn, parser
     now = services.adapters.clock.now()
 
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
+    request = request.replace(admits_guests=True)  # Only a link can bring the others, and that decides the mode.
     environment = RoomEnvironment(
         room="preview",
         names={uid: person.name},

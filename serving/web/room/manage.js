@@ -88,10 +88,9 @@ export function renderMediation(state) {
   if (status === "closed" && !state.result?.winner) return button("Follow with a poll", () => followWithPoll(state));
   if (status !== "open") return null;
   const primary = { class: "primary" };
-  if (debate.has_failed) {
-    const holdPoll = () => (debate.proposal ? followWithPoll(state) : switchMode(state, "poll"));
-    return [button("Try again", () => requestPass(state), primary), button("Hold a poll", holdPoll)];
-  }
+  const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : switchMode(state, "poll")));
+  if (state.waiting_for === "llm") return holdPoll;
+  if (debate.has_failed) return [button("Try again", () => requestPass(state), primary), holdPoll];
   if (debate.is_under_review)
     return button(
       "Put it to the people",

@@ -26,9 +26,9 @@ export function renderProposal({ author, headline, decision, fact_lines }, forYo
   const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
+    renderForYou(forYou),
     author === "mediator" ? renderUnabridgedMarkdown(decision) : renderTypedText(decision),
     otherFacts.length > 0 && h("ul.facts", { "aria-label": "Facts" }, otherFacts.map(renderItem)),
-    renderForYou(forYou),
   ];
 }
 

@@ -156,7 +156,7 @@ function createSharedParts(remove) {
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
     const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
     redraw(parts.response, answer, () => answer && renderResponse(state, state.me.uid, announceChange));
-    const progress = [state.actions, state.closed_by, state.next_pass_at, isDebating(state)];
+    const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
     redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];

@@ -66,6 +66,7 @@ def test_a_whole_negotiation_on_a_phone(
         )
     )
     ana, ben, chloe = people = create_team(client, "page-talks")
+    client.api.put_project("page-talks", title="Dating app", members=people)
     room = client.open_room("page-talks", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
     tab.page.set_viewport_size(PHONE)
     tab.open_as(ana, f"{server.url}/#/rooms/{room}")
@@ -93,6 +94,7 @@ def test_a_whole_negotiation_on_a_phone(
     tab.tap("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
 
+    client.wait_for_jobs()
     tab.continue_as(ben, "inbox")
     card = tab.page.get_by_role("group", name="Proposal: Fake profiles")
     expect(card).to_contain_text(SECOND.headline)
@@ -122,7 +124,7 @@ def test_a_whole_negotiation_on_a_phone(
     tab.page.reload()
     tab.unfold("Why?")
     tab.expect_text("Joining stays as quick as Ben needs.")
-    tab.check_layout("debate", height=1180)
+    tab.check_layout("debate", height=1500)
 
 
 def test_a_twin_against_offers_its_objection_in_private(

@@ -97,7 +97,7 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     tab.mark("22 June", "Yes")
     tab.mark("23 June", "If need be")
     tab.press("Send my answer")
-    tab.expect_text("3 have answered")
+    tab.expect_text("3 of 3 answered in person")
     expect(tab.record).to_contain_text("22 June (without Vic")
     tab.check_layout("best-attended")
     tab.press("Accept 22 June")

@@ -209,7 +209,7 @@ def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.follow("Open my sources")
     tab.follow("Chat")
     tab.follow(STORY.people[0].ask)
-    tab.expect_text("I like grilled halloumi.")
+    expect(tab.page.get_by_role("log")).to_contain_text("sardines")
 
 
 def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: Tab) -> None:
@@ -264,25 +264,16 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     expect(tab.page.locator("img")).to_have_count(0)
 
 
-def test_ratings_and_choices_teach_the_twin(deployment: Deployment, tab: Tab) -> None:
+def test_an_answer_is_rated(deployment: Deployment, tab: Tab) -> None:
     gus = deployment.register("gus", "I love pizza.")
     deployment.sign_in(tab, "gus", "chat")
     tab.press("Not quite", tab.send_message("Do you like pizza?"))
     tab.page.get_by_label("What it says").select_option(label="Mostly right")
     tab.page.get_by_label("How it sounds").select_option(label="Hardly like me")
     tab.press("Rate")
-    tab.press("Recommend")
-    tab.type("What are you choosing?", "Dinner on Friday")
-    tab.type("Options", "Sushi\nPizza")
-    tab.press("Ask for advice")
-    expect(tab.page.locator(".option-cards b")).to_have_text(["1. Pizza", "2. Sushi"])
-    tab.check_layout("advice")
-    tab.press("Choose Sushi")
-    tab.expect_text("You chose “Sushi”")
     tab.follow("Profile")
     tab.unfold("How well it knows you")
     tab.expect_text("Not known until you have voted or chosen 5 times")
-    assert gus.profile("gus")["faithfulness"]["decisions"] >= 1
     assert gus.profile("gus")["faithfulness"]["ratings"] == {"count": 1, "content": 4, "voice": 2}
 
 

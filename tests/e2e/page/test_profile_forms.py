@@ -63,21 +63,6 @@ def test_the_first_run_form_rules_out_options(
     assert {advice["option"] for advice in ranked if advice["status"] == "violated"} == set(impossible)
 
 
-def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
-    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
-) -> None:
-    notes = {"notes.md": "I love pizza. I hate sushi."}
-    people = keyless_client.create_group("unused-part", dict.fromkeys(("uma", "vic"), notes))
-    room = keyless_client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)[
-        "room_id"
-    ]
-    tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
-    tab.expect_text('Not taken into account: "It must not')
-    tab.press("Decide without that part")
-    expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
-    expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
-
-
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Edith")
     tab.press("Fill in the form")

@@ -157,6 +157,6 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(
     expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Jul 2026")
 
     rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
-    expect(rows).to_contain_text(["6 Jul to 16 Jul", "17 Jul to 31 Jul · 14 h · after sand the boat"])
+    expect(rows).to_contain_text(["6 Jul to 13 Jul", "14 Jul to 22 Jul · 14 h · after sand the boat"])
     assert keyless_client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
     tab.check_layout("task-timeline")

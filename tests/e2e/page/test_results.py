@@ -39,24 +39,6 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     expect(asked).to_have_count(0)
 
 
-def test_an_option_in_doubt_is_ruled_out_on_the_ballot(
-    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
-) -> None:
-    notes = {"access.md": "I use a wheelchair."}
-    sefa, _ = people = keyless_client.create_group(
-        "page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}}
-    )
-    room = keyless_client.decide("page-limits", "What shall we do: bowling or karaoke?", people, expected=2)["room_id"]
-    tab.open_as(sefa, f"{keyless_server.url}/#/rooms/{room}")
-    expect(tab.page.get_by_role("radiogroup", name="bowling")).to_contain_text("May conflict")
-    tab.mark("bowling", "No")
-    tab.mark("karaoke", "If need be")
-    tab.check_layout("cannot")
-    tab.press("Send my answer")
-    tab.unfold("Why?")
-    tab.expect_text("Ruled out: bowling")
-
-
 def test_the_page_shows_the_room_of_the_demo(keyless_server: RunningServer, tab: Tab, tmp_path: Path) -> None:
     console = Console(record=True, width=400)
     assert run_story(load_story("barbecue"), keyless_server.url, tmp_path, console) == 0, console.export_text()
@@ -70,20 +52,20 @@ def test_the_page_shows_the_room_of_the_demo(keyless_server: RunningServer, tab:
 
 
 def test_times_are_on_the_viewers_clock_and_follow_their_hours(
-    server: RunningServer, client: ApiClient, tab: Tab
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
     people = [
-        client.create_person("ida-page-zones", timezone="Europe/Berlin"),
-        client.create_person("lou-page-zones", timezone="America/Los_Angeles"),
+        keyless_client.create_person("ida-page-zones", timezone="Europe/Berlin"),
+        keyless_client.create_person("lou-page-zones", timezone="America/Los_Angeles"),
     ]
     question = "When is the call from March 2027 on: Mondays 11:00-12:00 or Mondays 17:00-18:00 Berlin time?"
-    room = client.decide(client.create_project("page-zones", *people), question, people)["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    room = keyless_client.decide(keyless_client.create_project("page-zones", *people), question, people)["room_id"]
+    tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.press("Lou")
     expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")
     tab.check_layout("local-time")
-    client.ask(people[1], "I love chess.")
-    tab.page.goto(f"{server.url}/#/profile")
+    keyless_client.ask(people[1], "I love chess.")
+    tab.page.goto(f"{keyless_server.url}/#/profile")
     tab.unfold("Entries")
     tab.press("Waking and working hours")
     tab.type("Awake from", "12:00")

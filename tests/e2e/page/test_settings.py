@@ -64,8 +64,8 @@ def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer,
     client.http.delete(f"/people/{uid}/sources/google_calendar/primary").raise_for_status()
 
 
-def test_the_outgoing_view_takes_no_input(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    open_as(tab, f"{server.url}/#/settings", client.create_person("leaving"))
+def test_the_outgoing_view_takes_no_input(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
+    open_as(tab, f"{keyless_server.url}/#/settings", keyless_client.create_person("leaving"))
     tab.type("Model name", "tiny")
     tab.page.route("**/profile", lambda _: None)  # Never answered, so the next view keeps loading.
     with tab.page.expect_request("**/profile"):
