@@ -56,11 +56,6 @@ class ReplayingProxy(LocalEndpoint):
                 file.with_suffix(".part").replace(file)
         return build_completion(request, json.loads(file.read_text()))
 
-    def find_saved(self, request: Mapping[str, Any]) -> str | None:
-        """Return the saved answer to a request, if there is one."""
-        file = self._locate(request)
-        return json.loads(file.read_text()) if file.exists() else None
-
     def _locate(self, request: Mapping[str, Any]) -> Path:
         """Return the file for a request's answer, which is named by the request's hash."""
         return self._folder / hashlib.sha256(json.dumps(request, sort_keys=True).encode()).hexdigest()
