@@ -236,10 +236,10 @@ class _StoryRun:
             asker = "The mediator" if question.kind == "private" else f"{person.name}'s twin"
             self.narrator.print_line(f"\n{asker} is unsure, and asks in private.", "italic")
             self.narrator.print_row(asker, f"{question.text} {question.sentence}".strip(), person.id)
-            self.narrator.print_row(person.name, answer, person.id)
-            self.client.answer_question(
-                person.id, question=question.id, answer=answer, tell_group=answer == person.reply
-            )
+            tells_group = answer == person.reply
+            if not tells_group:  # Otherwise it is printed with the debate.
+                self.narrator.print_row(person.name, answer, person.id)
+            self.client.answer_question(person.id, question=question.id, answer=answer, tell_group=tells_group)
             return True
         return False
 
