@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Literal
 from weakref import WeakValueDictionary
 
+from actors.matching.job import build_matcher
 from actors.profile.citations import cite_appointment, cite_entries
 from actors.profile.validity import ExceptionIndex, get_category
 from actors.rating.checks import find_clashes
@@ -111,7 +112,7 @@ class ConflictChecker:
         """
         if digest_limits(profile) == query.counted_digest:
             return []
-        if query.known_limits:
+        if query.known_limits is not None:
             news = [entry for entry in profile.entries if _fingerprint(entry) not in query.known_limits]
             profile = profile.replace(entries=news)
         async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
@@ -142,7 +143,10 @@ class ConflictChecker:
             return known
 
         limits = profile.replace(entries=[entry for entry in profile.entries if may_cause_conflict(entry.value)])
-        evaluation = await self._evaluator.evaluate(limits, proposal)
+        evaluator = self._evaluator
+        if not limits.entries:  # Code checks appointments.
+            evaluator = replace(evaluator, matcher=build_matcher(None), selector=None)
+        evaluation = await evaluator.evaluate(limits, proposal)
         if not evaluation.llm_failure:
             self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])
         return evaluation

@@ -196,7 +196,7 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
         against="decision",
         since=asked.asked_at,
         counted_digest=closing.limits_digests.get(person),
-        known_limits=closing.known_limits.get(person, ()) if closing.resolution else (),
+        known_limits=closing.known_limits.get(person, ()) if closing.resolution else None,
     )
 
 

@@ -139,7 +139,7 @@ class ConflictQuery(Value):
         against: The `choices` are a decision, which is also checked as a whole, or alternatives that got a vote.
         since: Dislikes from before this time are no news.
         counted_digest: The `limits_digest` of the position that the decision counted.
-        known_limits: Those of the verdict that it counted. They were judged with its conditions, and are no news.
+        known_limits: Those of a debate's verdict. They were judged with its conditions, and are no news.
     """
 
     proposal: RoomQuestion
@@ -147,7 +147,7 @@ class ConflictQuery(Value):
     against: Literal["decision", "vote"]
     since: AwareDatetime
     counted_digest: str | None = None
-    known_limits: tuple[str, ...] = ()
+    known_limits: tuple[str, ...] | None = None
 
 
 class ConflictCause(Value):

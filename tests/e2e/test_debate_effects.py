@@ -80,7 +80,7 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_g
     assert HEADLINE in cooks.read_notice("ben", "decided")
     assert "proposed" not in cooks.list_inbox("ben")
     assert "Due: Buy onions" in ben.api.get_room_calendar(room)
-    assert "not free" in cooks.use("ben", "check_calendar", first_day="2026-06-16", last_day="2026-06-16")["text"]
+    assert "10:00-11:00" in cooks.use("ben", "check_calendar", first_day="2026-06-16", last_day="2026-06-16")["text"]
     ben.wait_for_projections()
     [decision] = ben.api.list_decisions(cooks.id, q="quokka kitchen")
     assert (decision.result, decision.wording) == (HEADLINE, f"{HEADLINE}\n\n{STEW.decision}")

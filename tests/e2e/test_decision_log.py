@@ -57,7 +57,7 @@ def test_a_deleted_decision_leaves_the_chat_answers_on_its_successor(server: Run
     client.ask(people[0], "I love pizza. I hate sushi.")
     client.ask(people[1], "I love pizza. I hate sushi.")
     first = client.decide("log-erase", "Numbat day: pizza or sushi?", people)["room_id"]
-    client.decide("log-erase", LUNCH, people)
+    client.decide("log-erase", LUNCH, people, supersedes=[client.api.list_decisions("log-erase")[0].id])
     assert "Numbat" in client.ask(people[0], "Why?", tool={"name": "explain_decision"})["answer"]
     client.api.delete_room(first)
     assert "Numbat" not in str([events(server, f"twin/{people[0]}"), facts(server, "project-log-erase")])
