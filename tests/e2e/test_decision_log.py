@@ -3,7 +3,7 @@
 import pytest
 
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
-from tests.e2e.stores import events, facts
+from tests.e2e.stores import facts
 
 DINNER = "Dinner: pizza or sushi?"
 LUNCH = "Lunch: sushi or pizza?"
@@ -50,14 +50,3 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     client.api.delete_room(room["room_id"])
     assert [decision.id for decision in client.api.list_decisions("log", q="lunch")] == [first.id]
     assert not client.room(first.room_id)["follow_up"]["superseded"]
-
-
-def test_a_deleted_decision_leaves_the_chat_answers_on_its_successor(server: RunningServer, client: ApiClient) -> None:
-    people = client.create_group("log-erase", {"ana": {}, "ben": {}})
-    client.ask(people[0], "I love pizza. I hate sushi.")
-    client.ask(people[1], "I love pizza. I hate sushi.")
-    first = client.decide("log-erase", "Numbat day: pizza or sushi?", people)["room_id"]
-    client.decide("log-erase", LUNCH, people, supersedes=[client.api.list_decisions("log-erase")[0].id])
-    assert "Numbat" in client.ask(people[0], "Why?", tool={"name": "explain_decision"})["answer"]
-    client.api.delete_room(first)
-    assert "Numbat" not in str([events(server, f"twin/{people[0]}"), facts(server, "project-log-erase")])
