@@ -1,1 +1,1 @@
-"""Rooms: the state machine that takes a question through sealed ballots and a debate to a result."""
+"""Rooms. Each is a `debate` or a `poll`, on what they have `shared`. The modules beside those serve either kind."""

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from negotiation.debate.state import Debate
-from negotiation.journal import build_submission_events
-from negotiation.messages import build_comment_events
-from negotiation.outcomes.responses import is_asked_again
-from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory
+from negotiation.poll.own_vote import OwnVote
+from negotiation.poll.responses import is_asked_again
+from negotiation.shared.journal import build_submission_events
+from negotiation.shared.messages import build_comment_events
+from negotiation.shared.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.events.room import ActionRecorded, Submitted

@@ -3,14 +3,14 @@
 import logging
 from collections.abc import Awaitable, Callable, Collection
 
-from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
-from negotiation.ending import Ending, build_blank_tally, find_close_reason
-from negotiation.journal import RoomJournal, RoundSuperseded, book_result
-from negotiation.lifecycle import list_lasting_questions
 from negotiation.records import state_result
-from negotiation.state import RoomHistory
+from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline
+from negotiation.shared.ending import Ending, build_blank_tally, find_close_reason
+from negotiation.shared.journal import RoomJournal, RoundSuperseded, book_result
+from negotiation.shared.lifecycle import list_lasting_questions
+from negotiation.shared.state import RoomHistory
 from negotiation.summary import add_summary
 from parley.errors import BookingConflict, ClosingConflict, RequestError, ServerError
 from parley.events.room import ResultReached, RoundFailed, Submitted

@@ -8,16 +8,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import override
 
-from negotiation.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
 from negotiation.config import choose_mode
 from negotiation.debate.commands import read_answer, require_proposal
 from negotiation.debate.state import Debate
-from negotiation.inputs import RoomCommand, RoomInput
-from negotiation.messages import write_comment, write_hiding, write_note
-from negotiation.people.ballot_form import BallotAnswer, Ratings
-from negotiation.people.ballot_paper import BallotPaper
-from negotiation.seats import Approval, is_needed, require_seat, require_speaker
-from negotiation.state import RoomHistory
+from negotiation.poll.ballot_form import BallotAnswer, Ratings
+from negotiation.poll.ballot_paper import BallotPaper
+from negotiation.poll.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
+from negotiation.shared.inputs import RoomCommand, RoomInput
+from negotiation.shared.messages import write_comment, write_hiding, write_note
+from negotiation.shared.seats import Approval, is_needed, require_seat, require_speaker
+from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import StoredEvent
 from parley.rooms.config import Mode

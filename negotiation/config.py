@@ -8,13 +8,13 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.goals import apply_goal
-from negotiation.names import distinguish_names, quote_unsafe_name
-from negotiation.parsing.budget import apply_budget
-from negotiation.parsing.given import MAX_ISSUES, check_issues, link_tasks
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.parsing.offline.parser import parse_question
-from negotiation.rules.registry import get_rule
+from negotiation.poll.rules.registry import get_rule
+from negotiation.shared.goals import apply_goal
+from negotiation.shared.names import distinguish_names, quote_unsafe_name
+from negotiation.shared.parsing.budget import apply_budget
+from negotiation.shared.parsing.given import MAX_ISSUES, check_issues, link_tasks
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.shared.parsing.offline.parser import parse_question
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError

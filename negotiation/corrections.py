@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from itertools import count
 
 from negotiation.config import parse_correction
-from negotiation.parsing.interface import ParsedQuestion, QuestionParser
-from negotiation.state import RoomHistory
+from negotiation.shared.parsing.interface import ParsedQuestion, QuestionParser
+from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.issues import Issue
 from parley.issues.base import SubjectIssue

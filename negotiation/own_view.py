@@ -3,19 +3,19 @@
 from collections.abc import Collection, Mapping
 from datetime import datetime
 
-from negotiation.ballots import build_ballot_form, fill_ballot, find_twin_ratings
 from negotiation.debate import count
 from negotiation.debate.state import Debate
-from negotiation.messages import write_withdrawal
-from negotiation.outcomes.responses import find_response
-from negotiation.people.ballot_form import BallotSection, Ratings
-from negotiation.people.config_changes import was_removed
-from negotiation.people.counted import apply_own_vote
-from negotiation.people.own_vote import OwnVote
-from negotiation.reader import Reader
+from negotiation.poll.ballot_form import BallotSection, Ratings
+from negotiation.poll.ballots import build_ballot_form, fill_ballot, find_twin_ratings
+from negotiation.poll.counted import apply_own_vote
+from negotiation.poll.own_vote import OwnVote
+from negotiation.poll.responses import find_response
+from negotiation.poll.visibility import Visibility
 from negotiation.reopening import Role, may_reopen
-from negotiation.state import RoomHistory
-from negotiation.visibility import Visibility
+from negotiation.shared.config_changes import was_removed
+from negotiation.shared.messages import write_withdrawal
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from parley.options import Option
 from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.debate import Withdrawal

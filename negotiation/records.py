@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView, describe_firmness
-from negotiation.reader import Reader
-from negotiation.record import complete_record, state_poll_result
-from negotiation.state import RoomHistory
+from negotiation.poll.record import complete_record, state_poll_result
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from parley.rooms.public import DecisionRecord
 from parley.rooms.results import Result
 

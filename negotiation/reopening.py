@@ -5,9 +5,9 @@ from datetime import datetime
 from functools import partial
 from typing import Literal
 
-from negotiation.lifecycle import has_begun
-from negotiation.outcomes.conflicts import find_conflict
-from negotiation.state import RoomHistory
+from negotiation.conflicts import find_conflict
+from negotiation.shared.lifecycle import has_begun
+from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 

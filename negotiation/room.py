@@ -1,6 +1,6 @@
 """A room: one group decision. `Room` counts what `negotiation/rooms.py` has stored, and reads from top to bottom.
 
-    run -> a round for all new input -> the poll decides it (`negotiation/polling.py`) -> summary
+    run -> a round for all new input -> the poll decides it (`negotiation/poll/rounds.py`) -> summary
 
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
@@ -10,14 +10,14 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
 from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
-from negotiation.deadline import find_llm_time, is_closing
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.rounds import DebateRound
-from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
-from negotiation.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
-from negotiation.polling import Poll
+from negotiation.poll.rounds import Poll
+from negotiation.shared.deadline import find_llm_time, is_closing
+from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
+from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
+from negotiation.shared.turns import Chat, Team
 from negotiation.summary import summarise_room
-from negotiation.turns import Chat, Team
 from parley.errors import RequestError
 from parley.events.room import RoomSummarised
 from parley.llm.cause import limit_llm_time
@@ -28,7 +28,7 @@ from parley.rooms.results import Result
 
 def form_group_chat(people: Sequence[str]) -> Team:
     """Return an AutoGen team for these people's twins. This is the `Chat` of a server."""
-    from negotiation.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
+    from negotiation.shared.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 
     return GroupChat(people)
 

@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager
 from itertools import count
 
-from negotiation.journal import RoomSuspended, is_transient
 from negotiation.room import Room
+from negotiation.shared.journal import RoomSuspended, is_transient
 from parley.errors import Fenced
 from parley.system.concurrency import Backoff
 

@@ -13,13 +13,13 @@ from functools import partial
 
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
-from negotiation.inputs import RoomInput
-from negotiation.journal import build_guest_seats, build_opening
-from negotiation.lessons import find_lesson
-from negotiation.reader import Reader
+from negotiation.poll.lessons import find_lesson
 from negotiation.reopening import FindConflicts, Role, require_may_reopen
-from negotiation.seats import SEATING_EVENTS, build_seat_events
-from negotiation.state import RoomHistory
+from negotiation.shared.inputs import RoomInput
+from negotiation.shared.journal import build_guest_seats, build_opening
+from negotiation.shared.reader import Reader
+from negotiation.shared.seats import SEATING_EVENTS, build_seat_events
+from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.errors import ClosingConflict, InvalidEventError, RequestError
 from parley.events.base import ByteRange

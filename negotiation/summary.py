@@ -4,15 +4,15 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from negotiation.deadline import find_deadline
+from negotiation.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.debate import count
 from negotiation.debate.state import Debate
-from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
-from negotiation.outcomes.personal import describe_work
-from negotiation.outcomes.responses import find_leader, find_response
-from negotiation.outcomes.turnout import get_turnout
+from negotiation.poll.personal import describe_work
+from negotiation.poll.responses import find_leader, find_response
+from negotiation.poll.turnout import get_turnout
 from negotiation.records import state_result
-from negotiation.state import RoomHistory
+from negotiation.shared.deadline import find_deadline
+from negotiation.shared.state import RoomHistory
 from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance, Turnout
 from parley.rooms.question import format_option

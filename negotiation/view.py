@@ -8,20 +8,20 @@ from typing import Literal
 from pydantic import BaseModel, ConfigDict, Field
 
 from negotiation.corrections import read_correction
-from negotiation.deadline import find_deadline
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
-from negotiation.outcomes.personal import describe_for_person
-from negotiation.outcomes.responses import find_leader, find_response, is_asked_again
 from negotiation.own_view import OwnView
-from negotiation.parsing.interface import QuestionParser
-from negotiation.reader import Reader
+from negotiation.poll.personal import describe_for_person
+from negotiation.poll.responses import find_leader, find_response, is_asked_again
+from negotiation.poll.visibility import Visibility
 from negotiation.records import build_record
-from negotiation.state import RoomHistory
+from negotiation.shared.deadline import find_deadline
+from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.summary import count_answers
-from negotiation.understanding import Understanding, describe_understanding
-from negotiation.visibility import Visibility
 from parley.cost import PricedCost
 from parley.events.room import (
     ActionRecorded,

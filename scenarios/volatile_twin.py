@@ -31,8 +31,8 @@ from ingestion.extraction.job import build_extractor
 from ingestion.extraction.privacy import is_private
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
-from negotiation.advice import AdviceReader
 from negotiation.rooms import Rooms
+from negotiation.shared.advice import AdviceReader
 from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError

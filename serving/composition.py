@@ -34,7 +34,7 @@ from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
 from memory.set_aside import SetAsideSentences
-from negotiation.rules.registry import load_server_rules
+from negotiation.poll.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure

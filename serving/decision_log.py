@@ -12,9 +12,9 @@ from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
-from negotiation.record import label_winner
+from negotiation.poll.record import label_winner
 from negotiation.records import state_result
-from negotiation.state import CountState, RoomHistory
+from negotiation.shared.state import CountState, RoomHistory
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision
 from parley.identity import derive_id, project_group, room_address
 from parley.journal import StoredEvent

@@ -204,7 +204,7 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     from actors.matching.job import MATCH
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
-    from negotiation.parsing.job import PARSE
+    from negotiation.shared.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
     jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, PROPOSE, ANSWER)

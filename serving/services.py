@@ -19,9 +19,9 @@ from memory.journal.feedback import FeedbackStore
 from memory.journal.membership import MembershipStore
 from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
-from negotiation.parsing.interface import QuestionParser
-from negotiation.parsing.job import build_parser
 from negotiation.rooms import Rooms
+from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.shared.parsing.job import build_parser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.events.base import ByteRange

@@ -19,8 +19,8 @@ from actors.twin import Twin
 from actors.twin_actor import TwinInActor
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
-from negotiation.advice import AdviceReader
 from negotiation.rooms import Rooms
+from negotiation.shared.advice import AdviceReader
 from parley.errors import Fenced
 from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases

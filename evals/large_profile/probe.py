@@ -9,8 +9,8 @@ from evals.faithfulness.bench_twin import NOW
 from evals.large_profile.cases import Question
 from evals.large_profile.life import Said
 from evals.large_profile.models import Recording, RecordingModel, record_requests
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.job import PARSE
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.job import PARSE
 from parley.chat import Answer
 from parley.clock import FixedClock
 from parley.events.chat import MessageSent

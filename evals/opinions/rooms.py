@@ -17,12 +17,12 @@ from typing import NamedTuple
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
-from negotiation.journal import RoomJournal
-from negotiation.people.ballot_paper import YES, BallotPaper
+from negotiation.poll.ballot_paper import YES, BallotPaper
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory, apply_event
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.state import RoomHistory, apply_event
+from negotiation.shared.turns import PlainTeam
 from parley.clock import FixedClock
 from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest

@@ -3,7 +3,7 @@
 import numpy as np
 from numpy.typing import ArrayLike
 
-from negotiation.rules.methods import BallotMatrix
+from negotiation.poll.rules.methods import BallotMatrix
 
 
 def nash_product(ballots: BallotMatrix) -> ArrayLike:

@@ -10,11 +10,11 @@ from statistics import fmean
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.mediator import Advice
-from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.planning import plan_tasks
-from negotiation.panel import Panel
-from negotiation.state import RoomHistory
-from negotiation.turns import run_together
+from negotiation.shared.opinions import Opinions
+from negotiation.shared.panel import Panel
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.tasks.planning import plan_tasks
+from negotiation.shared.turns import run_together
 from parley.issues import Issue
 from parley.issues.base import describe_interval
 from parley.options import Candidate, Choice

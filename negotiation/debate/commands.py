@@ -7,10 +7,10 @@ from negotiation.debate.count import DECLINE, NO, TELL_THEM, YES
 from negotiation.debate.passes import announce
 from negotiation.debate.schedule import count_passes_left
 from negotiation.debate.state import Debate
-from negotiation.inputs import RoomCommand, RoomInput
-from negotiation.messages import write_comment, write_confidence
-from negotiation.seats import require_seat, require_speaker
-from negotiation.state import RoomHistory
+from negotiation.shared.inputs import RoomCommand, RoomInput
+from negotiation.shared.messages import write_comment, write_confidence
+from negotiation.shared.seats import require_seat, require_speaker
+from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal

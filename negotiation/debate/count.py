@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Literal
 
-from negotiation.deadline import is_closing
 from negotiation.debate.state import Debate
-from negotiation.ending import build_blank_tally, count_expected
+from negotiation.shared.deadline import is_closing
+from negotiation.shared.ending import build_blank_tally, count_expected
 from parley.errors import LlmFailure
 from parley.identity import derive_id, is_sample
 from parley.rooms.facts import name_meeting

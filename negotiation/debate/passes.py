@@ -13,16 +13,16 @@ from dataclasses import dataclass, replace
 from functools import partial
 from uuid import UUID
 
-from negotiation.deadline import is_closing
 from negotiation.debate.advice import compute_advice
 from negotiation.debate.count import find_response, list_own_vetoers
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
 from negotiation.debate.review import Review, ask_for_check, find_setback, review_move
 from negotiation.debate.schedule import awaits_answers, find_halfway, list_causers
 from negotiation.debate.state import Debate
-from negotiation.journal import RoomJournal, RoundSuperseded
-from negotiation.panel import Panel
-from negotiation.turns import MAX_HEARD, MAX_SPEAKERS, Team, draw_heard, list_heard, list_speakers, run_together
+from negotiation.shared.deadline import is_closing
+from negotiation.shared.journal import RoomJournal, RoundSuperseded
+from negotiation.shared.panel import Panel
+from negotiation.shared.turns import MAX_HEARD, MAX_SPEAKERS, Team, draw_heard, list_heard, list_speakers, run_together
 from parley.errors import LlmError, LlmUnavailable
 from parley.events.room import (
     MessageWritten,

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 
 from negotiation.debate.mediator import Briefing, Move, Setback
 from negotiation.debate.state import Debate
-from negotiation.panel import Panel
-from negotiation.turns import list_heard, run_together
+from negotiation.shared.panel import Panel
+from negotiation.shared.turns import list_heard, run_together
 from parley.errors import LlmUnavailable, LlmUnusable
 from parley.rooms.debate import Source
 from parley.rooms.proposals import Check, Draft, PrivateQuestion, Proposal, Verdict

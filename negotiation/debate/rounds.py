@@ -13,10 +13,10 @@ from negotiation.debate.passes import Pass, announce, build_check_events
 from negotiation.debate.review import ask_for_check
 from negotiation.debate.schedule import find_next_pass, is_pass_due
 from negotiation.debate.state import Debate
-from negotiation.ending import Ending, find_close_reason
-from negotiation.journal import RoomJournal
-from negotiation.panel import MAX_RENEWALS, Panel
-from negotiation.turns import Chat, run_together
+from negotiation.shared.ending import Ending, find_close_reason
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.panel import MAX_RENEWALS, Panel
+from negotiation.shared.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import AgreementLesson

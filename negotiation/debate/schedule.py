@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from negotiation.deadline import find_deadline, is_closing
 from negotiation.debate.state import Debate
+from negotiation.shared.deadline import find_deadline, is_closing
 from parley.rooms.debate import Message
 from parley.rooms.submissions import (
     Confided,

@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass
 
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events.room import (
     NoteExtended,
     PassEnded,

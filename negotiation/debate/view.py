@@ -8,7 +8,7 @@ from negotiation.debate.count import count_debate, find_response, is_vetoed, lis
 from negotiation.debate.passes import announce
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
-from negotiation.reader import Reader
+from negotiation.shared.reader import Reader
 from parley.rooms.proposals import LimitKind, Proposal, Verdict, split_lines
 from parley.rooms.public import DecisionRecord
 from parley.rooms.public_debate import ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView

@@ -10,21 +10,21 @@ from typing import Any
 
 from actors.profile.citations import cite_entries
 from ingestion.events.chunking import find_pasted
-from negotiation.audit import AuditedParticipant
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass
 from negotiation.debate.mediator_llm import build_mediator
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
-from negotiation.journal import RoomJournal
-from negotiation.parsing.job import PlanParser, build_parser
-from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory
-from negotiation.turns import run_together
+from negotiation.shared.audit import AuditedParticipant
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.parsing.job import PlanParser, build_parser
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import run_together
 from negotiation.view import RoomView
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing

@@ -11,11 +11,11 @@ from negotiation.config import RoomRequest
 from negotiation.debate import count
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.debate.state import Debate
-from negotiation.outcomes.turnout import list_answered
+from negotiation.poll.rules.registry import load_rule
+from negotiation.poll.turnout import list_answered
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
-from negotiation.rules.registry import load_rule
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import NO_OPINION

@@ -13,7 +13,7 @@ from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
 from actors.profile.link_review import EntryLink, list_links
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
-from negotiation.names import quote_unsafe_name
+from negotiation.shared.names import quote_unsafe_name
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.identity import UID_PATTERN, derive_id, new_transaction

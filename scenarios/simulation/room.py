@@ -9,18 +9,18 @@ from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any, Protocol
 
-from negotiation.audit import AuditedParticipant, AuditSource
 from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
 from negotiation.debate.mediator import Mediator
-from negotiation.journal import RoomJournal
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.offline.parser import parse_question
+from negotiation.poll.rules.registry import load_rule
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.rules.registry import load_rule
-from negotiation.state import RoomHistory
-from negotiation.turns import Chat, PlainTeam
+from negotiation.shared.audit import AuditedParticipant, AuditSource
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.shared.parsing.offline.parser import parse_question
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast

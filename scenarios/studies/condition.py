@@ -6,7 +6,7 @@ from typing import Any, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
-from negotiation.rules.registry import load_rule
+from negotiation.poll.rules.registry import load_rule
 from parley.records import Value
 from scenarios.simulation.policy import LIES
 from scenarios.studies.plugins import Plugin, find_sources, hash_source

@@ -10,8 +10,8 @@ from itertools import batched
 from actors.twin import Twin
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
-from negotiation.outcomes.conflicts import RoomConflict
-from negotiation.reader import Reader
+from negotiation.conflicts import RoomConflict
+from negotiation.shared.reader import Reader
 from parley.errors import RequestError, ServerError
 from parley.rooms.outcomes import Question
 from serving.api.operation import operation

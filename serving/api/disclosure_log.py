@@ -12,7 +12,7 @@ from pydantic import Field
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
-from negotiation.conversation import Contribution, Conversation
+from negotiation.shared.conversation import Contribution, Conversation
 from parley.errors import InvalidEventError
 from parley.events.room import MessageWritten, PositionWritten, RoundStarted, Submitted
 from parley.events.twin import Disclosed

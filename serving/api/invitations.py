@@ -7,9 +7,9 @@ import segno
 from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
-from negotiation.people.ballot_form import BallotSection
-from negotiation.people.config_changes import check_can_join, has_expected_size
-from negotiation.reader import Reader
+from negotiation.poll.ballot_form import BallotSection
+from negotiation.shared.config_changes import check_can_join, has_expected_size
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId

@@ -10,12 +10,12 @@ from actors.twin_memory import TwinMemory
 from memory.journal.project_context import MessageStore, StoredMessage
 from negotiation.commands import CorrectNote, HideMessage, PostComment
 from negotiation.debate.commands import RequestPass
-from negotiation.messages import (
+from negotiation.own_view import OwnView
+from negotiation.shared.messages import (
     build_reply_error,
     compose_message,
 )
-from negotiation.own_view import OwnView
-from negotiation.reader import Reader
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised

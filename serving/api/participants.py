@@ -3,8 +3,8 @@
 from pydantic import Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
-from negotiation.people.ballot_form import BallotRow, BallotSection
-from negotiation.people.config_changes import check_can_remove
+from negotiation.poll.ballot_form import BallotRow, BallotSection
+from negotiation.shared.config_changes import check_can_remove
 from parley.errors import RequestError
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.api.operation import operation, route

@@ -10,7 +10,7 @@ from actors.brief import MemberBrief, TwinAnswer
 from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
-from negotiation.names import distinguish_names
+from negotiation.shared.names import distinguish_names
 from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId

@@ -6,7 +6,7 @@ from typing import Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
-from negotiation.parsing.job import PlanParser
+from negotiation.shared.parsing.job import PlanParser
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, Title, fit_title

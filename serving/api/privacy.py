@@ -10,8 +10,8 @@ from actors.profile_editor import ProfileEditor
 from actors.rating.advice_text import describe_certainty
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.audit import is_journal_id
-from negotiation.reader import Reader
+from negotiation.shared.audit import is_journal_id
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.attributes import LimitStatus
 from parley.identity import ProjectId, RoomId, new_transaction

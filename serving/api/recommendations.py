@@ -23,7 +23,7 @@ from actors.rating.recommendation import (
 )
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.goals import describe_assumption
+from negotiation.shared.goals import describe_assumption
 from parley.attributes import LimitCheck, LimitStatus
 from parley.chat import GroupQuestion
 from parley.context import ContextCheck, ContextCitation

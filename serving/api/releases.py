@@ -8,8 +8,8 @@ from pydantic import ConfigDict, Field
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
 from memory.journal.listings import Listings
-from negotiation.reader import Reader
-from negotiation.seats import require_speaker
+from negotiation.shared.reader import Reader
+from negotiation.shared.seats import require_speaker
 from parley.errors import RequestError
 from parley.events.twin import ReleaseChanged
 from parley.identity import new_transaction, twin_address

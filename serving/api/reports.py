@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer
+from negotiation.poll.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer
 from negotiation.view import RoomState
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Outcome, PersonResponse

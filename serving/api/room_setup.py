@@ -10,7 +10,7 @@ from negotiation.config import (
     build_room_config,
     make_parse_request,
 )
-from negotiation.parsing.interface import QuestionParser
+from negotiation.shared.parsing.interface import QuestionParser
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
 from parley.system.log import bind_scope

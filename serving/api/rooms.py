@@ -18,12 +18,12 @@ from memory.journal.receipts import RoomTask
 from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.parsing.given import MAX_ISSUES
-from negotiation.reader import Reader
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
-from negotiation.seats import require_seat
-from negotiation.understanding import Understanding, describe_understanding
+from negotiation.shared.parsing.given import MAX_ISSUES
+from negotiation.shared.reader import Reader
+from negotiation.shared.seats import require_seat
+from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.view import RoomState, RoomView
 from parley.attributes import RoomRules, Topic
 from parley.errors import RequestError, ServerError

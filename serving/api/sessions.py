@@ -12,7 +12,7 @@ from pydantic import ConfigDict, Field, ValidationError
 from memory.accounts.sessions import SignInToken
 from memory.journal.membership import Invitation
 from memory.notifications.addresses import AddressStore
-from negotiation.rules.registry import list_rules
+from negotiation.poll.rules.registry import list_rules
 from parley.errors import RequestError
 from parley.identity import PersonId, Title, derive_id, derive_uid_stem, is_sample
 from parley.llm.traffic import BudgetStatus, LlmState

@@ -12,7 +12,7 @@ from serving.cli.rooms import RoomId, describe_room, wait_for_count
 from serving.cli.twins import PANEL, Person
 
 if TYPE_CHECKING:
-    from negotiation.people.ballot_form import BallotAnswer
+    from negotiation.poll.ballot_form import BallotAnswer
     from parley.client import Client, models
 
 app = Typer()

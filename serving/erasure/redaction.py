@@ -9,7 +9,7 @@ from datetime import date
 from uuid import uuid4
 
 from memory.erasure.payloads import Payload, dump_event, map_texts, walk_objects
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,

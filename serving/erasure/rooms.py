@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from memory.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, RoomOpened, VerdictGiven
 from parley.events.twin import WordsPosted

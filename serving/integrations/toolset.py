@@ -5,7 +5,7 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from negotiation.people.ballot_form import BallotAnswer
+from negotiation.poll.ballot_form import BallotAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from serving.api import (

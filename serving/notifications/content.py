@@ -10,12 +10,12 @@ from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
-from negotiation.deadline import find_deadline
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
-from negotiation.outcomes.personal import describe_for_person
-from negotiation.reader import Reader
-from negotiation.state import RoomHistory
+from negotiation.poll.personal import describe_for_person
+from negotiation.shared.deadline import find_deadline
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from parley.identity import sanitize_title
 from parley.ports import Journal
 from parley.records import Value

@@ -4,14 +4,14 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
-from negotiation.deadline import find_deadline
+from negotiation.conflicts import is_current
 from negotiation.debate.count import find_response
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
-from negotiation.outcomes.conflicts import is_current
-from negotiation.outcomes.responses import find_leader, is_asked_again
-from negotiation.outcomes.turnout import get_turnout, list_answered
-from negotiation.state import CountState, RoomHistory
+from negotiation.poll.responses import find_leader, is_asked_again
+from negotiation.poll.turnout import get_turnout, list_answered
+from negotiation.shared.deadline import find_deadline
+from negotiation.shared.state import CountState, RoomHistory
 from negotiation.summary import list_offered_times
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select

@@ -20,13 +20,13 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
+from negotiation.conflicts import ANY_TIME, add_margin
 from negotiation.debate.state import Debate
-from negotiation.lifecycle import list_unconfirmed
-from negotiation.outcomes.conflicts import ANY_TIME, add_margin
-from negotiation.panel import ProjectRecords, load_briefing
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory
-from negotiation.turns import list_heard
+from negotiation.shared.lifecycle import list_unconfirmed
+from negotiation.shared.panel import ProjectRecords, load_briefing
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported

@@ -276,7 +276,7 @@ def _start(settings: Settings, build: BuildApplication, reservation: PortReserva
     """Check the installation, start and migrate the stores, and return the backend once its API is up."""
     check_packages("driver")
     if settings.room.voting_rules:
-        from negotiation.rules.registry import load_server_rules  # slow to import
+        from negotiation.poll.rules.registry import load_server_rules  # slow to import
 
         load_server_rules(settings.room.voting_rules)  # report a wrong path before anything starts
     download_dependencies(settings)

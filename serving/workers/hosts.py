@@ -18,11 +18,11 @@ from actors.tracing import span
 from actors.twin import Twin
 from ingestion.extraction.privacy import is_private
 from memory.accounts.links import SeatStore
-from negotiation.audit import AuditedParticipant
 from negotiation.debate.mediator_llm import build_mediator
-from negotiation.journal import RoomJournal, find_opening
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
+from negotiation.shared.audit import AuditedParticipant
+from negotiation.shared.journal import RoomJournal, find_opening
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.llm.cause import bind_cause

@@ -24,7 +24,7 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from memory.postgres import Postgres
-from negotiation.journal import find_opening
+from negotiation.shared.journal import find_opening
 from parley.clock import SystemClock
 from parley.errors import LlmError, RequestError, ServerError, SyncError
 from parley.events.chat import SessionSummarised

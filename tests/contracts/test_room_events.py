@@ -5,9 +5,9 @@ from uuid import uuid4
 import pytest
 
 from memory.journal.events import PostgresJournal
-from negotiation.options.opinions import make_unknown_rating
-from negotiation.reader import Reader
-from negotiation.state import RoomHistory
+from negotiation.shared.opinions import make_unknown_rating
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.events.room import BallotCounted, ResultReached
 from parley.journal import select_events

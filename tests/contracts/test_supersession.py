@@ -8,7 +8,7 @@ import pytest
 from memory.journal.decisions import DecisionStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from negotiation.reader import Reader
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.context import ProjectBriefing, ProjectBudget
 from parley.decisions import END_OF_TIME, LoggedDecision

@@ -7,11 +7,11 @@ from datetime import date, datetime
 from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move, TwinQuestion
 from negotiation.debate.schedule import PAUSE
-from negotiation.journal import RoomJournal
-from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomState
 from parley.errors import LlmError, LlmFailure, VoteError
 from parley.options import Candidate

@@ -7,13 +7,13 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, build_opening, build_submission_events
-from negotiation.people.ballot_paper import BallotPaper
-from negotiation.reader import Reader
+from negotiation.poll.ballot_paper import BallotPaper
 from negotiation.records import format_markdown
 from negotiation.room import Room
-from negotiation.state import RoomHistory
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal, build_opening, build_submission_events
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.clock import FixedClock
 from parley.errors import VoteError

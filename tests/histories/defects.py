@@ -7,10 +7,10 @@ from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
-from negotiation.conversation import Conversation
 from negotiation.debate import count, mediator_llm
 from negotiation.debate.rounds import DebateRound
-from negotiation.people.consent import IssueDiff
+from negotiation.shared.consent import IssueDiff
+from negotiation.shared.conversation import Conversation
 from parley.identity import derive_id
 from parley.rooms.proposals import Resolution
 
@@ -38,7 +38,7 @@ def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) ->
 
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Polls
-    "absence-lifts-veto": partial(patch, "negotiation.tally.recall_ballot", lambda *_: None),
+    "absence-lifts-veto": partial(patch, "negotiation.poll.tally.recall_ballot", lambda *_: None),
     "adding-again-lifts-veto": partial(patch.object, IssueDiff, "list_heirs", lambda *_: []),
     # Debates
     "agreement-ignores-facts": partial(patch.object, Resolution, "identify", _identify_by_words),

@@ -23,7 +23,7 @@ from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import ASK_TWINS, PROPOSE, READ_FACTS
-from negotiation.parsing.job import PARSE
+from negotiation.shared.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
 from parley.llm.job import Job

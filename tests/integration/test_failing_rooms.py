@@ -7,9 +7,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from memory.accounts.links import SeatStore
-from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
-from negotiation.state import RoomHistory
+from negotiation.shared.journal import build_opening
+from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import issue, make_config

@@ -4,8 +4,8 @@ from pathlib import Path
 from typing import Any, cast
 
 from memory.journal.uploads import FileKey, NewFile, NewUpload
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import open_harness

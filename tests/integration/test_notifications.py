@@ -22,7 +22,7 @@ from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
-from negotiation.journal import RoomSuspended
+from negotiation.shared.journal import RoomSuspended
 from parley.people import Person, Project
 from parley.rooms.submissions import (
     BallotAccepted,

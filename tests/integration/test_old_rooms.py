@@ -17,9 +17,9 @@ from memory import embedded_postgres
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.postgres import Connection, Postgres
-from negotiation.reader import Reader
 from negotiation.records import format_markdown
-from negotiation.state import RoomHistory
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from negotiation.summary import summarise_room
 from negotiation.view import RoomState, RoomView
 from parley.clock import FixedClock

@@ -11,11 +11,11 @@ import pytest
 from memory import embedded_postgres
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
-from negotiation.journal import RoomJournal, build_submission_events
-from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
+from negotiation.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
-from negotiation.state import RoomHistory
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal, build_submission_events
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import PlainTeam
 from parley.errors import VoteError
 from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Forgotten, Retracted
@@ -104,7 +104,7 @@ async def ana(
 
 
 async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("negotiation.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
+    monkeypatch.setattr("negotiation.shared.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
     rooms = await list_rooms(*ana.calls, "p")
     assert [(room.status, room.winner) for room in rooms] == [("closed", "up"), ("open", "up")]
     assert await list_rooms(*ana.calls, person="ana") == rooms

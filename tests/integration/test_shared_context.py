@@ -8,9 +8,9 @@ import pytest
 import pytest_asyncio
 
 from actors.chat.job import build_answerer
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.turns import PlainTeam
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group

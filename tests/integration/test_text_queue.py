@@ -22,8 +22,8 @@ from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import FileKey, FileRecord, NewUpload
 from memory.postgres import Connection
 from negotiation.commands import CastVote
-from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal, build_submission_events
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared

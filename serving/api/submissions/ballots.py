@@ -7,7 +7,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.twin import Twin
 from negotiation.commands import CastVote
-from negotiation.people.ballot_form import BallotAnswer, Ratings
+from negotiation.poll.ballot_form import BallotAnswer, Ratings
 from parley.errors import VoteError
 from parley.identity import Title
 from parley.rooms.question import RoomQuestion

@@ -4,11 +4,11 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.goals import apply_goal
-from negotiation.parsing.given import MAX_ISSUES
-from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.reopening import Role
-from negotiation.understanding import Understanding, describe_understanding
+from negotiation.shared.goals import apply_goal
+from negotiation.shared.parsing.given import MAX_ISSUES
+from negotiation.shared.parsing.offline.completion import complete_proposal
+from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.issues.assignment import MAX_TASKS

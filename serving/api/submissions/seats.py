@@ -6,7 +6,7 @@ from pydantic import Field
 
 from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.commands import TakeSeat, VacateSeat
-from negotiation.seats import ApprovalNeeded, name_newcomers
+from negotiation.shared.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
 from parley.events.twin import ConsentChanged
 from parley.identity import new_transaction, twin_address

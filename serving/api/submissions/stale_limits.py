@@ -2,7 +2,7 @@
 
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from negotiation.people.ballot_paper import NO, YES
+from negotiation.poll.ballot_paper import NO, YES
 from parley.identity import new_transaction
 from parley.profile.entries import Change
 from parley.rooms.outcomes import Question

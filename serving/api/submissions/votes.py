@@ -4,7 +4,7 @@ from pydantic import ConfigDict, Field
 
 from negotiation.commands import AnswerQuestion
 from negotiation.debate.commands import Agree, Object
-from negotiation.seats import NotSeated
+from negotiation.shared.seats import NotSeated
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from serving.api.operation import operation, route
 from serving.api.rooms import SubmissionOut, identify_role, load_own_room

@@ -15,7 +15,7 @@ from hypothesis.stateful import initialize, precondition, rule
 
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, SwitchMode, TakeSeat, VacateSeat
 from negotiation.debate.commands import Agree, Object, RequestPass
-from negotiation.reader import Reader
+from negotiation.shared.reader import Reader
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (

@@ -7,13 +7,13 @@ from typing import Any
 from negotiation.admission import build_withdrawal
 from negotiation.commands import Command, TakeSeat
 from negotiation.debate.mediator_llm import LlmMediator
-from negotiation.journal import RoomJournal
-from negotiation.reader import Reader
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory, apply_event
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory, apply_event
+from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked

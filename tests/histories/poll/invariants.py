@@ -3,7 +3,7 @@
 from datetime import timedelta
 from itertools import product
 
-from negotiation.turns import MAX_SPEAKERS
+from negotiation.shared.turns import MAX_SPEAKERS
 from negotiation.view import RoomState
 from parley.events.room import RoundFailed
 from parley.journal import select

@@ -11,12 +11,12 @@ from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, RoomSuspended
-from negotiation.reader import Reader
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory, apply_event
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal, RoomSuspended
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory, apply_event
+from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked

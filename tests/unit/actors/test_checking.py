@@ -10,7 +10,7 @@ import pytest
 from actors.checking import Checker, frame_question
 from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.evaluation import Evaluator
-from negotiation.audit import AuditedParticipant
+from negotiation.shared.audit import AuditedParticipant
 from parley.attributes import Price
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import Disclosed, TimeBooked

@@ -19,11 +19,11 @@ from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.state import RoomHistory
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import PlainTeam
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.decisions import LinkedDecision, LogEntry

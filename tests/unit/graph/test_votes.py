@@ -6,8 +6,8 @@ import pytest
 
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
-from negotiation.state import RoomHistory
-from negotiation.tally import build_blank_result
+from negotiation.poll.tally import build_blank_result
+from negotiation.shared.state import RoomHistory
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import StoredEvent, select
 from parley.options import Candidate, Choice, Option

@@ -6,8 +6,8 @@ from math import inf, isclose
 from random import Random
 from statistics import fmean
 
-from negotiation.options.tasks.problem import Days, Owners, Problem, Task, Worker
-from negotiation.options.tasks.search import Search
+from negotiation.shared.tasks.problem import Days, Owners, Problem, Task, Worker
+from negotiation.shared.tasks.search import Search
 
 
 def generate_small(seed: int) -> Problem:

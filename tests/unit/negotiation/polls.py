@@ -2,7 +2,7 @@
 
 from typing import Any, Self
 
-from negotiation.people.ballot_form import BallotAnswer, BallotForm
+from negotiation.poll.ballot_form import BallotAnswer, BallotForm
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.rooms.results import Result

@@ -3,8 +3,8 @@
 import json
 from collections.abc import AsyncIterator, Sequence
 
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.job import build_parser
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.shared.parsing.job import build_parser
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value

@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.ballots import build_ballot_paper, fill_ballot
-from negotiation.outcomes.unknowns import level_unknowns
+from negotiation.poll.ballots import build_ballot_paper, fill_ballot
+from negotiation.poll.unknowns import level_unknowns
 from parley.issues.request import IssueRequest
 from parley.rooms.ballots import Ballot, IssueRatings, Rating
 from parley.rooms.submissions import CloseRequested

@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from pydantic import ValidationError
 
-from negotiation.options.candidates import fill_issues
-from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.understanding import describe_understanding
+from negotiation.shared.candidates import fill_issues
+from negotiation.shared.parsing.offline.completion import complete_proposal
+from negotiation.shared.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.issues.request import IssueRequest, OptionRequest

@@ -10,11 +10,11 @@ import pytest
 from negotiation.commands import CorrectNote, PostComment, TakeSeat
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.debate.mediator import Move
-from negotiation.journal import RoomJournal
-from negotiation.reader import Reader
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.reader import Reader
+from negotiation.shared.turns import PlainTeam
 from negotiation.summary import summarise_room
-from negotiation.turns import PlainTeam
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing
 from parley.errors import LlmUnusable, RequestError
@@ -306,7 +306,7 @@ async def test_a_cancelled_room_stops_its_pass():
         await asyncio.Event().wait()
 
     room.mediator.while_writing = cancel_and_hang
-    with patch("negotiation.journal.POLL_INTERVAL_S", 0.01):
+    with patch("negotiation.shared.journal.POLL_INTERVAL_S", 0.01):
         await run_with(room, is_llm_available=AsyncMock(return_value=True))
 
     assert (await room.show()).status == "cancelled"

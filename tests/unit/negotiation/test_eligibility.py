@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import OptionOutput, convert_option
-from negotiation.people.ballot_paper import SKIP
+from negotiation.poll.ballot_paper import SKIP
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.llm import OptionOutput, convert_option
 from parley.profile.conditions import TextLimit
 from parley.rooms.submissions import CloseRequested
 from tests.unit.negotiation.polls import FILMS, PEOPLE, Poll, make_issue, name_result

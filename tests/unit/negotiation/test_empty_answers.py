@@ -4,8 +4,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from negotiation.journal import build_submission_events
 from negotiation.rooms import Rooms
+from negotiation.shared.journal import build_submission_events
 from parley.errors import RequestError
 from parley.rooms.submissions import Joined
 from serving.api.participants import accept_ballot

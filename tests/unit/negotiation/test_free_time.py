@@ -7,7 +7,7 @@ import pytest
 
 from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
-from negotiation.journal import build_submission_events
+from negotiation.shared.journal import build_submission_events
 from parley.attributes import Price
 from parley.context import ProjectContext
 from parley.options import Candidate

@@ -10,11 +10,11 @@ import pytest
 from actors.matching.job import build_matcher
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.corrections import read_correction
-from negotiation.goals import apply_goal
-from negotiation.journal import RoomJournal
-from negotiation.parsing.job import build_parser
 from negotiation.room import Room
-from negotiation.turns import PlainTeam
+from negotiation.shared.goals import apply_goal
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.parsing.job import build_parser
+from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState
 from parley.context import CitedBudget, ProjectContext
 from parley.errors import LlmError, RequestError

@@ -9,7 +9,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from pydantic_core import to_json
 
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events.room import RoundFailed, Submitted
 from parley.journal import NewEvent, StoredEvent, select
 from parley.records import Fence

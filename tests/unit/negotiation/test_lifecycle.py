@@ -8,10 +8,10 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.closing import MAX_FAILURES
-from negotiation.deadline import find_deadline
-from negotiation.journal import RoomJournal, RoomSuspended
 from negotiation.room import Room
-from negotiation.state import RoomHistory
+from negotiation.shared.deadline import find_deadline
+from negotiation.shared.journal import RoomJournal, RoomSuspended
+from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.events.room import ResultReached

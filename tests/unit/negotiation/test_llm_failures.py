@@ -13,10 +13,10 @@ from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import build_submission_events
-from negotiation.parsing.job import build_parser
 from negotiation.records import format_markdown
-from negotiation.understanding import describe_understanding
+from negotiation.shared.journal import build_submission_events
+from negotiation.shared.parsing.job import build_parser
+from negotiation.shared.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
 from parley.issues.request import IssueRequest, OptionRequest
@@ -160,8 +160,8 @@ async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) ->
 async def test_the_organiser_does_not_wait_for_a_call(
     scene: Scene, submission: Submission, status: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("negotiation.journal.POLL_INTERVAL_S", 0.001)
-    monkeypatch.setattr("negotiation.deadline.CLOSING_S", 0.001)
+    monkeypatch.setattr("negotiation.shared.journal.POLL_INTERVAL_S", 0.001)
+    monkeypatch.setattr("negotiation.shared.deadline.CLOSING_S", 0.001)
     scene.hanging = asyncio.Event()
     running = asyncio.create_task(scene.decide(*MENU, deadline_s=3600))
     await scene.hanging.wait()

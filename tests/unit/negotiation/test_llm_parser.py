@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
-from negotiation.parsing.ability import check_ability
-from negotiation.parsing.job import build_parser
+from negotiation.shared.parsing.ability import check_ability
+from negotiation.shared.parsing.job import build_parser
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.profile.money import PriceLimit
 from tests.unit.matching import requests

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.planning import plan_tasks
+from negotiation.shared.opinions import Opinions
+from negotiation.shared.tasks.planning import plan_tasks
 from parley.events.twin import Corrected, Forgotten
 from parley.profile.calendars import Busy
 from parley.profile.tastes import Preference

@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.offline.parser import parse_question
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.offline.parser import parse_question
 from tests.unit.parsers.builders import NOW
 
 

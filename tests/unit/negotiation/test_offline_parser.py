@@ -8,9 +8,9 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.offline.outline import name_topic
-from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.offline.outline import name_topic
+from negotiation.shared.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
 from parley.issues import Issue

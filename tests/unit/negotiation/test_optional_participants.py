@@ -5,9 +5,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import request_issues
-from negotiation.parsing.offline.parser import parse_question
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.llm import request_issues
+from negotiation.shared.parsing.offline.parser import parse_question
 from parley.errors import LlmError, RequestError
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.people.ballot_form import BallotForm
-from negotiation.people.config_changes import apply_submissions, check_can_remove
+from negotiation.poll.ballot_form import BallotForm
+from negotiation.shared.config_changes import apply_submissions, check_can_remove
 from parley.errors import RequestError
 from parley.events.twin import ResultRemembered
 from parley.rooms.ballots import Rating

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from negotiation.debate.commands import Agree, RequestPass
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.state import RoomHistory
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import PlainTeam
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.ballots import Ballot

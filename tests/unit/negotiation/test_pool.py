@@ -8,9 +8,9 @@ from random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.options.candidates import fill_issues
-from negotiation.options.opinions import Opinions
-from negotiation.options.pool import build_pool
+from negotiation.poll.pool import build_pool
+from negotiation.shared.candidates import fill_issues
+from negotiation.shared.opinions import Opinions
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.choice import ChoiceIssue, SubsetIssue

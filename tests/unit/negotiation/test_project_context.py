@@ -4,7 +4,7 @@ from unittest.mock import patch
 
 import pytest
 
-from negotiation.reader import Reader
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing, ProjectContext

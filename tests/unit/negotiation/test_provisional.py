@@ -6,10 +6,10 @@ from itertools import count
 
 import pytest
 
-from negotiation.journal import RoomJournal
-from negotiation.people.counted import apply_own_vote
-from negotiation.people.own_vote import OwnVote
+from negotiation.poll.counted import apply_own_vote
+from negotiation.poll.own_vote import OwnVote
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
 from parley.attributes import OptionAttributes
 from parley.events.room import ResultReached
 from parley.journal import select

@@ -5,8 +5,8 @@ from uuid import uuid4
 import pytest
 from markdown_it import MarkdownIt
 
-from negotiation.reader import Reader
 from negotiation.records import build_record, format_markdown
+from negotiation.shared.reader import Reader
 from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.rooms.submissions import (
     BallotAccepted,
     CloseRequested,

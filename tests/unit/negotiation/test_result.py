@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from negotiation.tally import count_room
-from negotiation.validation import admit_ballot
+from negotiation.poll.tally import count_room
+from negotiation.shared.validation import admit_ballot
 from parley.errors import VoteError
 from parley.rooms.ballots import Ballot, IssueRatings, Rating
 from parley.rooms.results import Result

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
+from negotiation.shared.journal import RoomJournal
 from parley.errors import SyncError
 from parley.issues import IssueKind
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly

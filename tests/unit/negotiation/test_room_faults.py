@@ -5,8 +5,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
 from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
 from parley.options import Candidate

@@ -9,7 +9,7 @@ import pytest
 from actors.learning import ChoiceLearner
 from negotiation.commands import CastVote, TakeSeat
 from negotiation.rooms import Rooms
-from negotiation.seats import ApprovalNeeded, NotSeated
+from negotiation.shared.seats import ApprovalNeeded, NotSeated
 from parley.errors import RequestError
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address, twin_address

@@ -6,9 +6,9 @@ from random import Random
 import numpy as np
 import pytest
 
-from negotiation.rules import registry
-from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
-from negotiation.rules.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
+from negotiation.poll.rules import registry
+from negotiation.poll.rules.methods import BallotMatrix, RuleResult, TieBreaker
+from negotiation.poll.rules.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
 from parley.errors import RequestError
 from scenarios.simulation.games import Delegate, build_issues, build_utility_table
 from scenarios.simulation.room import simulate_room

@@ -1,6 +1,6 @@
 """A room's state follows from the content and the order of its events."""
 
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events.room import CandidatesParsed
 from parley.journal import select
 from parley.options import Candidate

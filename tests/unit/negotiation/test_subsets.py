@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from negotiation.options.opinions import Opinions
-from negotiation.options.pool import select_by_equal_shares, select_members
+from negotiation.poll.pool import select_by_equal_shares, select_members
+from negotiation.shared.opinions import Opinions
 from parley.issues.choice import SubsetIssue
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, IssueRatings, Rating

@@ -8,8 +8,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.rules.methods import BallotMatrix, TieBreaker, build_matrix, tally_approval, tally_schulze, tally_star
-from negotiation.rules.registry import select_winner
+from negotiation.poll.rules.methods import (
+    BallotMatrix,
+    TieBreaker,
+    build_matrix,
+    tally_approval,
+    tally_schulze,
+    tally_star,
+)
+from negotiation.poll.rules.registry import select_winner
 from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.results import Rule
 from tests.fakes.room_people import veto

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
-from negotiation.rules.registry import list_rules, select_winner
+from negotiation.poll.rules.methods import BallotMatrix, RuleResult, TieBreaker
+from negotiation.poll.rules.registry import list_rules, select_winner
 from parley.rooms.results import Rule
 
 type Rows = Sequence[Sequence[int]]

@@ -7,12 +7,12 @@ import pytest
 
 from actors.rating.workload import list_exceeded
 from negotiation.config import RoomRequest, build_room_config, make_parse_request, parse_correction
-from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.planning import plan_tasks
-from negotiation.options.tasks.program import Program, Solution
-from negotiation.parsing.llm import request_issues
-from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.records import format_markdown
+from negotiation.shared.opinions import Opinions
+from negotiation.shared.parsing.llm import request_issues
+from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
+from negotiation.shared.tasks.planning import plan_tasks
+from negotiation.shared.tasks.program import Program, Solution
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest
 from parley.options import make_option
@@ -141,7 +141,7 @@ async def test_a_search_that_is_cut_short_blames_nobody(monkeypatch: pytest.Monk
 
 
 async def test_a_diagnosis_that_is_cut_short_does_not_blame_hours(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("negotiation.options.tasks.diagnosis._MAX_SECONDS", -1)
+    monkeypatch.setattr("negotiation.shared.tasks.diagnosis._MAX_SECONDS", -1)
     tasks = task("a", 1, "ana"), task("b", 1, "ana", not_same_person=["a"])
     state = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
     assert "The search stopped" in format_markdown(state.record)

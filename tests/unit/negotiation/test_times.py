@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.offline.parser import parse_question
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.shared.parsing.offline.parser import parse_question
 from parley.rooms.question import AWAKE, list_outside
 from tests.unit.negotiation.scripted_parsing import choice, parse
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.ballots import build_ballot_form
+from negotiation.poll.ballots import build_ballot_form
 from parley.rooms.submissions import BallotAccepted, CloseRequested
 from tests.unit.negotiation.polls import FILMS, Poll, make_issue, name_result
 from tests.unit.privacy.group import Group

@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from negotiation.mediator_llm import MEDIATE
 
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
@@ -16,9 +17,8 @@ from actors.checking import CHECK_PROPOSAL
 from actors.matching.job import MATCH
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
-from negotiation.mediator_llm import MEDIATE
-from negotiation.parsing.job import PARSE
-from negotiation.parsing.llm import QuestionOutput
+from negotiation.shared.parsing.job import PARSE
+from negotiation.shared.parsing.llm import QuestionOutput
 from parley.errors import LlmUnusable
 from parley.llm.answers import ask
 from parley.llm.cached import CachedModel

@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.offline.parser import parse_question
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.offline.parser import parse_question
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers

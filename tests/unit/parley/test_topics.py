@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.understanding import describe_understanding
+from negotiation.shared.understanding import describe_understanding
 from parley.rooms.topics import find_topics, find_topics_by_issue, may_have_topic
 from tests.unit.parley.questions import add_option, configure
 

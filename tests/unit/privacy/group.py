@@ -9,12 +9,12 @@ from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, build_submission_events
-from negotiation.people.ballot_paper import BallotPaper
-from negotiation.reader import Reader
+from negotiation.poll.ballot_paper import BallotPaper
 from negotiation.room import Room
-from negotiation.state import RoomHistory
-from negotiation.turns import PlainTeam
+from negotiation.shared.journal import RoomJournal, build_submission_events
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address

@@ -2,7 +2,7 @@
 
 from typing import Any, Self
 
-from negotiation.ballots import build_ballot_form
+from negotiation.poll.ballots import build_ballot_form
 from negotiation.view import RoomState
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import Submission

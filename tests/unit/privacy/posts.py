@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from negotiation.messages import compose_message
+from negotiation.shared.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.journal import StoredEvent
 from parley.posts import build_hiding_events, build_message_events, build_withdrawal_events

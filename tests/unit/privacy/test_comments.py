@@ -11,9 +11,9 @@ import pytest
 from ingestion.events.chunking import find_pasted
 from ingestion.extraction.job import build_extractor
 from negotiation.commands import CastVote, PostComment
-from negotiation.messages import write_comment, write_hiding, write_withdrawal
-from negotiation.outcomes.conflicts import RoomConflict, find_conflict
+from negotiation.conflicts import RoomConflict, find_conflict
 from negotiation.rooms import Rooms
+from negotiation.shared.messages import write_comment, write_hiding, write_withdrawal
 from parley.errors import LlmUnavailable
 from parley.events.base import ByteRange
 from parley.events.twin import WordsPosted

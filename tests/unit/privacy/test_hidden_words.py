@@ -3,8 +3,8 @@
 import pytest
 from pydantic_core import to_json
 
-from negotiation.ballots import build_ballot_paper
-from negotiation.reader import Reader
+from negotiation.poll.ballots import build_ballot_paper
+from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, ProfileChanged, RoomCancelled

@@ -15,11 +15,11 @@ from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
-from negotiation.ballots import build_ballot_paper
 from negotiation.debate.mediator_llm import build_mediator
-from negotiation.messages import write_comment, write_note, write_withdrawal
-from negotiation.reader import Reader
-from negotiation.state import RoomHistory
+from negotiation.poll.ballots import build_ballot_paper
+from negotiation.shared.messages import write_comment, write_note, write_withdrawal
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent

@@ -4,7 +4,7 @@ import pytest
 from pydantic_core import to_json
 
 from graph.projection import build_project_facts
-from negotiation.ballots import build_ballot_paper
+from negotiation.poll.ballots import build_ballot_paper
 from negotiation.view import RoomState
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest

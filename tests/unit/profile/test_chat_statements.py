@@ -2,7 +2,7 @@
 
 import pytest
 
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
 from tests.unit.actors.world import TwinWorld

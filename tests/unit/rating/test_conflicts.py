@@ -8,7 +8,7 @@ import pytest
 
 from actors.rating.conflicts import drop_plain_views
 from actors.rating.evaluation import Evaluator
-from negotiation.outcomes.conflicts import RoomConflict, find_conflict, is_current
+from negotiation.conflicts import RoomConflict, find_conflict, is_current
 from parley.profile.calendars import derive_event_uid
 from parley.profile.scope import Scope
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Reopened

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from negotiation.audit import AuditedParticipant
-from negotiation.options.opinions import Opinions
-from negotiation.people.counted import count_ballot
-from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory
+from negotiation.poll.counted import count_ballot
+from negotiation.poll.own_vote import OwnVote
+from negotiation.shared.audit import AuditedParticipant
+from negotiation.shared.opinions import Opinions
+from negotiation.shared.state import RoomHistory
 from parley.attributes import OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.choice import ChoiceIssue, SubsetIssue

@@ -2,9 +2,9 @@
 
 import pytest
 
-from negotiation.ballots import fill_ballot
 from negotiation.corrections import read_correction
-from negotiation.parsing.offline.parser import OfflineQuestionParser
+from negotiation.poll.ballots import fill_ballot
+from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
 from parley.rooms.results import Result
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.rating.fixtures import opt_in

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from negotiation.room import form_group_chat
-from negotiation.turns import PlainTeam
+from negotiation.shared.turns import PlainTeam
 from scenarios.simulation.room import simulate_room
 from scenarios.simulation.worlds import (
     FAMILIES,

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.shared.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.settings import Settings
 from serving.readings import ReusingParser
 from tests.fakes.room_people import OPENED_AT

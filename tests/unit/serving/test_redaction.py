@@ -7,7 +7,7 @@ import pytest
 
 from memory.erasure.payloads import dump_event
 from memory.erasure.sentences import SentenceRedactor
-from negotiation.state import RoomHistory
+from negotiation.shared.state import RoomHistory
 from parley.events.room import CandidatesParsed, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address

@@ -4,8 +4,8 @@ from collections.abc import AsyncGenerator
 from types import SimpleNamespace
 from typing import Any, cast
 
-from negotiation.reader import Reader
 from negotiation.rooms import Rooms
+from negotiation.shared.reader import Reader
 from serving.api import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 

@@ -1,1 +1,0 @@
-"""Build the options of a vote from proposed candidates and the participants' ratings."""

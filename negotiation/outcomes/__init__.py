@@ -1,1 +1,0 @@
-"""Interpret a tally: how firm the result is, what to ask, what would help and what changed."""

@@ -1,1 +1,0 @@
-"""People's own votes and answers, and how they override their twins'."""

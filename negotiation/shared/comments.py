@@ -1,0 +1,53 @@
+"""Give a comment to its author's twin, which learns from it, or take it back."""
+
+from datetime import datetime
+
+from negotiation.shared.state import RoomHistory
+from parley.events.twin import WordsPosted
+from parley.identity import is_pseudonym
+from parley.journal import NewEvent
+from parley.posts import CONTEXT_MESSAGES, confide_to_twin, copy_to_twin, forget_copy, hide_copy
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.submissions import Confided, Submission
+
+
+def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
+    """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
+    match submission:
+        case Message(kind="comment", person=person, id=id, text=text):
+            asked = history.get_config().proposal
+            context = _list_context(history, submission)
+            words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
+            return [copy_to_twin(person, id, words, at)]
+        case Confided(person=person, id=id, text=text):
+            asked = history.get_config().proposal
+            about = _quote_answered(history, submission)
+            return [confide_to_twin(person, id, project=asked.project, room=asked.room, about=about, text=text, at=at)]
+        case Withdrawal(person=str(person), message=str(id)) if _is_comment(history, id) and not is_pseudonym(person):
+            take_back = hide_copy if submission.by_organiser else forget_copy
+            return [take_back(person, id, at)]
+        case _:
+            return []
+
+
+def _list_context(history: RoomHistory, comment: Message) -> tuple[str, ...]:
+    """Return the IDs of the messages that lead up to a new comment. The last is the one that it answers or follows."""
+    ids = [message.id for message in history.conversation.list_messages()]
+    if comment.replies_to in ids:
+        ids = ids[: ids.index(comment.replies_to) + 1]
+    return tuple(ids[-CONTEXT_MESSAGES:])
+
+
+def _quote_answered(history: RoomHistory, confided: Confided) -> str:
+    """Return the mediator's question or headline that a person has answered in confidence."""
+    conversation = history.conversation
+    for said in (*conversation.messages, *conversation.texts):
+        if isinstance(said.content, Message | PrivateQuestion) and said.content.id == confided.replies_to:
+            return said.content.text
+    return ""
+
+
+def _is_comment(history: RoomHistory, id: str) -> bool:
+    written = (*history.conversation.messages, *history.conversation.confidences)
+    return any(said.content.id == id and said.content.kind in ("comment", "confidence") for said in written)

@@ -1,0 +1,124 @@
+"""When an open room stops waiting for people. The deadline follows from the room's events alone."""
+
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from negotiation.shared.state import RoomHistory
+from parley.issues.time import TimeIssue
+from parley.rooms.config import DEFAULT_WAIT
+from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import (
+    CloseRequested,
+    CountRetried,
+    DeadlineChanged,
+    DeadlinePassed,
+    IssuesReviewed,
+    Reopened,
+)
+
+_RETRY_PAUSES = (timedelta(minutes=5), timedelta(hours=1), timedelta(days=1))
+_LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15, 60, 180))
+CLOSING_S = 120.0
+"""How long a room that has to close now still waits for the LLM."""
+_NOTICE = timedelta(hours=2)  # between the result and the earliest option
+_LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we meet?" must not close tonight
+
+
+def find_deadline(history: RoomHistory) -> datetime | None:
+    """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
+    if history.status != "open":
+        return None
+
+    if not (history.get_config().wait_for_people or history.waiting_for):
+        return None
+
+    assert history.open_since is not None
+    chosen = _find_chosen_deadline(history)
+    if chosen is not None and chosen > history.open_since:  # a draft can outlast its deadline
+        return chosen
+
+    listed_at = history.open_since
+    for stored in history.submissions:
+        if isinstance(stored.event.submission, IssuesReviewed) and stored.event.submission.issues:
+            listed_at = max(listed_at, stored.occurred_at)
+    return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().proposal, listed_at)])
+
+
+def has_noted_deadline(history: RoomHistory) -> bool:
+    """Return whether the room has recorded that its present deadline has passed."""
+    return any(passed.closes_at == find_deadline(history) for passed in history.list_since_closing(DeadlinePassed))
+
+
+def find_retry(history: RoomHistory) -> datetime | None:
+    """Return when an open room repeats its latest count, or None unless that has failed or met an outage."""
+    latest = history.current.result_event
+    if history.status != "open" or history.has_new_submissions:
+        return None
+    if latest is None or not (latest.event.result.outcome == "failed" or history.waiting_for == "llm"):
+        return None
+
+    retries = len(history.list_since_closing(CountRetried))
+    pauses = _LLM_PAUSES if history.waiting_for == "llm" else _RETRY_PAUSES
+    return latest.occurred_at + pauses[min(retries, len(pauses) - 1)]
+
+
+def is_closing(history: RoomHistory) -> bool:
+    """Return whether the organiser or the deadline has told an open room to close."""
+    return bool(history.list_since_closing(CloseRequested)) or has_noted_deadline(history)
+
+
+def may_add_options(history: RoomHistory) -> bool:
+    """Return whether twins may add options. People would never see one that is added as their room closes."""
+    return not (history.get_config().wait_for_people and is_closing(history))
+
+
+def find_llm_time(history: RoomHistory, now: datetime) -> float:
+    """Return for how many seconds a count that starts `now` may wait for the LLM.
+
+    That is the room's `deadline_s`, cut to the time until it closes, which counts as at least `CLOSING_S`.
+    """
+    seconds = history.get_config().deadline_s
+    closes_at = find_deadline(history)
+    if is_closing(history):
+        return min(seconds, CLOSING_S)
+    if closes_at:
+        return min(seconds, max((closes_at - now).total_seconds(), CLOSING_S))
+    return seconds
+
+
+def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
+    """Return the deadline that was last set explicitly since the room opened or reopened, if any."""
+    chosen = None if history.decision else history.get_config().closes_at
+    for submission in (*history.list_since_closing(Reopened), *history.list_since_closing(DeadlineChanged)):
+        chosen = submission.closes_at or chosen
+    return chosen
+
+
+def _list_limits(proposal: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
+    """Yield a deadline for each of the question's times: two hours before it, or halfway from `listed_at` if later.
+
+    For a period that has begun, it is halfway to its end.
+    """
+    for start, end in _list_periods(proposal, listed_at):
+        if start > listed_at:
+            yield start.astimezone(UTC) - min(_NOTICE, (start - listed_at) / 2)
+        elif end > listed_at:  # such as "today" or "this week"
+            yield listed_at + (end - listed_at) / 2
+
+
+def _list_periods(proposal: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
+    """Yield the start and end of each listed time, and of each short window in which a time is sought.
+
+    Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
+    """
+    zone = ZoneInfo(proposal.timezone)
+    for issue in proposal.issues:
+        if isinstance(issue, TimeIssue) and not issue.candidates:
+            start = issue.not_before or listed_at
+            end = issue.not_after or listed_at
+            if end - start < _LONG_WINDOW:
+                yield start, end
+        for candidate in issue.candidates:
+            for interval in issue.find_subject(candidate).list_times(zone, listed_at)[:1]:
+                yield interval.start, interval.end

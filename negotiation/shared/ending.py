@@ -1,0 +1,77 @@
+"""How a round ends, as far as that is the same in a debate and in a poll. Nothing here reads a store or a clock."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from negotiation.shared.deadline import has_noted_deadline
+from negotiation.shared.state import RoomHistory
+from parley.identity import is_sample
+from parley.rooms.config import CloseReason
+from parley.rooms.lessons import Lesson
+from parley.rooms.results import Result, Tally
+from parley.rooms.submissions import CloseRequested, GroupSizeChanged, Left, Removed
+
+
+@dataclass(frozen=True)
+class Ending:
+    """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `lessons`."""
+
+    result: Result
+    closed_by: CloseReason | None = None
+    lessons: Sequence[Lesson] = ()
+
+
+def find_close_reason(history: RoomHistory, result: Result, *, has_all_answers: bool) -> CloseReason | None:
+    """Return why the current round's `result` closes the room. None: the room stays open.
+
+    Args:
+        has_all_answers: If the room waits for people, it has heard enough of them.
+    """
+    if history.has_new_submissions or (result.outcome == "failed" and history.has_result):
+        return None
+    if history.list_since_closing(CloseRequested):
+        return "organiser"
+    if has_noted_deadline(history):
+        return "deadline"
+    if result.waiting_for:
+        return None
+    if not history.get_config().wait_for_people:
+        return "twins"
+    return "answered" if has_all_answers else None
+
+
+def count_expected(history: RoomHistory, members: Collection[str]) -> int | None:
+    """Return how many people a room expects, less those who have gone since that was set. None: no number was set.
+
+    Only `members`, who have access to the room, are awaited, and never the invented people of a sample.
+    """
+    config = history.get_config()
+    if config.expected is None:
+        return None
+
+    departed: set[str] = set()
+    for submission in history.get_submissions().values():
+        match submission:
+            case GroupSizeChanged():
+                departed.clear()
+            case Left(person=person) | Removed(person=person, discards_vetoes=False):  # The discarded never belonged.
+                departed.add(person)
+
+    present = {person for person in config.proposal.participants if person in members and not is_sample(person)}
+    gone = departed.union(config.proposal.participants) - present
+    return max(config.expected - len(gone), min(config.expected, len(present)))  # A newcomer may have taken a seat.
+
+
+def build_blank_tally(history: RoomHistory) -> Tally:
+    """Build the tally of a round in which no ballots were counted."""
+    config = history.get_config(history.current)
+    return Tally(
+        rule=config.rule,
+        vetoes=(),
+        absences=(),
+        quorum=config.quorum,
+        present=0,
+        seed=config.seed,
+        tied=(),
+        config_hash=config.hash,
+    )

@@ -1,0 +1,421 @@
+"""A room's journal stream: fenced writes, replay, its alarm, and the events for submissions and bookings."""
+
+import asyncio
+import logging
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Collection, Coroutine, Iterator, Mapping, Sequence
+from datetime import date, datetime
+from typing import Any
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from negotiation.shared.comments import build_copy_events
+from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
+from negotiation.shared.opinions import Opinions
+from negotiation.shared.state import CountState, RoomHistory, apply_event
+from negotiation.shared.tasks.problem import find_working_hours
+from parley.clock import next_timestamp
+from parley.errors import Fenced, ServerError, SyncError
+from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
+from parley.events.twin import TimeBooked
+from parley.identity import derive_event_id, derive_id, is_pseudonym, new_transaction, room_address, twin_address
+from parley.issues import Issue
+from parley.journal import NewEvent, StoredEvent, select
+from parley.options import MAX_FIXED_PERIOD, Candidate, Option
+from parley.ports import Clock, Journal, Leases
+from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
+from parley.profile.hours import Daily, spread_hours
+from parley.records import Fence
+from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Withdrawal
+from parley.rooms.results import Result
+from parley.rooms.submissions import Joined, Left, Removed, Reopened, Submission
+from parley.schedule import Period
+from parley.system.processes import ServerFailed
+
+log = logging.getLogger(__name__)
+
+HEARTBEAT_INTERVAL_S = 5.0
+POLL_INTERVAL_S = 1.0
+
+
+def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
+    """Build a booking event for each person whose times the current round's result reserves, changes or releases.
+
+    Append them with the closing result, as the room's next event. Only `members`, who have access to the room, are
+    booked. An unchanged booking keeps its ID, because answers cite it.
+    """
+    before = _list_held(history)
+    wanted = {person: booking.release() for person, booking in before.items()}
+    id = derive_event_id(room_address(history.get_config().proposal.room), f"result:{history.version + 1}")
+    decided = _Decision(history, history.current, result, id).book()
+    wanted |= {person: booking for person, booking in decided.items() if person in members}
+
+    events = []
+    for person, booking in wanted.items():
+        old = before.get(person)
+        is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
+        if not (old and is_same) or old.work or booking.work or old.replaces != booking.replaces:
+            events.append(_build_booking_event(history, person, booking))
+    return events
+
+
+def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
+    """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
+    leaver = submission.person if isinstance(submission, Left | Removed) else None
+    if not (leaver or reopens):
+        return []
+
+    events: list[NewEvent] = []
+    for person, held in _list_held(history).items():
+        if person == leaver:
+            events.append(_build_booking_event(history, person, held.release()))
+        elif reopens and held.work:
+            events.append(_build_booking_event(history, person, held.replace(work={}, checked_version=None)))
+    return events
+
+
+def _list_held(history: RoomHistory) -> dict[str, Booking]:
+    """Return the bookings of the last closing by person, without those that have been released since."""
+    record = history.decision
+    if record is None or record.result_event is None:
+        return {}
+
+    departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
+    gone = {departure.person for departure in departures}
+    booked = _Decision(history, record, record.result_event.event.result, record.result_event.id).book()
+    return {person: booking for person, booking in booked.items() if person not in gone}
+
+
+def _build_booking_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
+    """Build the event that records a booking in the stream of a person's twin."""
+    assert history.last is not None
+    key = f"booking:{booking.room}:{history.version}"
+    at = history.last.occurred_at
+    return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
+
+
+def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Period, float]]:
+    """Join the (period, hours) pairs whose periods overlap, adding up their hours."""
+    merged: list[tuple[Period, float]] = []
+    for period, hours in sorted(tasks, key=lambda task: task[0].start):
+        if merged and period.start <= merged[-1][0].end:
+            earlier, more = merged.pop()
+            period = earlier.replace(end=max(earlier.end, period.end))
+            hours = hours + more
+        merged.append((period, hours))
+    return merged
+
+
+class _Decision:
+    """The result with which one round closes its room. `id` is that of its event."""
+
+    def __init__(self, history: RoomHistory, record: CountState, result: Result, id: UUID) -> None:
+        self._id = str(id)
+        self._history = history
+        self._record = record
+        self._result = result
+        self._config = history.get_config(record)
+        self._proposal = result.frame(self._config.proposal)
+
+    def book(self) -> dict[str, Booking]:
+        """Build each participant's booking of the winner's times and work.
+
+        An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
+        """
+        proposal = self._proposal
+        winner = self._result.winner
+        if winner is None:
+            return {}
+
+        has_work = bool(proposal.tasks)
+        parts = list(self._list_timed_parts(winner))
+        ballots = self._record.verdicts if self._result.resolution else self._record.ballots
+        absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
+
+        bookings: dict[str, Booking] = {}
+        for person in proposal.participants:
+            if is_pseudonym(person):
+                continue
+
+            own: dict[str, list[Slot]] = {}
+            for uid, issue, candidate, slots in parts:
+                attends = issue.commits(person, candidate) and person not in absent[uid]
+                own[uid] = slots if attends else []
+            bookings[person] = Booking(
+                room=proposal.room,
+                project=proposal.project,
+                title=self._config.short_title,
+                slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
+                uids=tuple(own),
+                checked_version=ballots[person].booking_version if person in ballots else None,
+                work=self._spread_work(person, winner) if has_work else {},
+                decision=self._id,
+                replaces=self._result.replaces if has_work else (),
+            )
+
+        return {
+            person: booking for person, booking in bookings.items() if booking.uids or booking.work or booking.replaces
+        }
+
+    def _spread_work(self, person: str, winner: Option) -> Daily:
+        """Return a person's hours of work by day, each task spread evenly over its days."""
+        proposal = self._proposal
+        work: defaultdict[date, float] = defaultdict(float)
+        if proposal.period and (tasks := proposal.list_work(winner.choices, person)):
+            hours = find_working_hours(person, Opinions(proposal, self._record.ballots), proposal.period)
+            if hours.if_need_be and hours.is_exceeded(tasks):
+                hours = hours.if_need_be
+            for period, needed in _merge_overlapping(tasks):
+                work.update(spread_hours(needed, hours.select(period)))
+        return {day: hours for day, hours in sorted(work.items()) if hours}
+
+    def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:
+        """Yield the calendar UID, issue, candidate and slots of each part of the winner that has a time."""
+        issues = {issue.name: issue for issue in self._proposal.issues}
+        for choice in winner.choices:
+            issue = issues[choice.issue]
+            for number, candidate in enumerate(choice.candidates, start=1):
+                slots = self._list_slots(issue, candidate, winner)
+                if slots or candidate.start:
+                    yield derive_event_uid(self._proposal.room, issue.name, number), issue, candidate, slots
+
+    def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
+        """Return the calendar slots that a winning candidate takes.
+
+        A month takes no time, and nor does the day on which a menu is served or a task is due.
+        """
+        subject = issue.find_subject(candidate)
+        zone = ZoneInfo(self._proposal.timezone)
+        times = subject.list_times(zone, self._proposal.asked_at)
+        slots = [build_slot(interval, option, zone) for interval in times]
+        short = [slot for slot in slots if slot.end - slot.start <= MAX_FIXED_PERIOD]
+        return [slot for slot in short if issue.decides_time or not slot.all_day]
+
+
+class RoundSuperseded(Exception):
+    """A new submission arrived, so the current round is abandoned for a new one."""
+
+
+class RoomSuspended(Exception):
+    """The room is a draft, so it has no result. It has released its lease, and its confirmation resumes it."""
+
+
+def is_transient(error: Exception) -> bool:
+    """Return whether an error is an outage or a lost lease, which does not count against the room."""
+    return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, ServerError) and error.retryable)
+
+
+def build_opening(config: RoomConfig) -> NewEvent:
+    """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
+    proposal = config.proposal
+    event = RoomOpened(config=config)
+    return NewEvent(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
+
+
+def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[NewEvent]:
+    """Build the events that give guests access to a room that opens with them. `guests` has their links' IDs."""
+    proposal = config.proposal
+    events: list[NewEvent] = []
+    for person in sorted(guests.keys() & proposal.participants):
+        join = Joined(person=person, name=config.names[person], link=guests[person])
+        key = f"submission:{derive_id('guest', proposal.room, person).hex}"
+        seat = Submitted(submission=join, checked_version=1)
+        events.append(NewEvent(stream=room_address(proposal.room), key=key, occurred_at=proposal.asked_at, event=seat))
+    return events
+
+
+def build_submission_events(
+    history: RoomHistory, submission: Submission, name: str, clock: Clock, *, reopen: bool = False
+) -> list[NewEvent]:
+    """Build the events to append together for a submission, its own last. There are none if it has no effect.
+
+    The journal refuses them with `ClosingConflict` if the room has closed since `history` was read.
+
+    Args:
+        name: The submission's idempotency key.
+        reopen: Reopen the room for it, if it is closed. The caller checks that its person may.
+
+    Raises:
+        RequestError: The room does not accept the submission in its present state (409).
+    """
+    admit = admit_with_reopening if reopen else admit_submission
+    admitted = admit(history, submission, clock.now())
+
+    reopens = any(isinstance(step, Reopened) for step in admitted)
+    events = _release_bookings(history, submission, reopens=reopens)
+    if isinstance(submission, Left) and (history.conversation.contributions or not history.is_settled):
+        withdrawal = Withdrawal(person=submission.person, by_twin=True)
+        events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
+
+    for step in admitted:
+        key = name if step is submission else f"{name}:{step.kind}"
+        submitted = build_submission_event(step, key, history, clock)
+        events += [*build_copy_events(history, step, submitted.occurred_at), submitted]
+    return events
+
+
+def build_submission_event(submission: Submission, name: str, history: RoomHistory, clock: Clock) -> NewEvent:
+    """Build the event of a submission that has been admitted, with `name` as its idempotency key."""
+    assert history.last is not None
+    return NewEvent(
+        stream=history.last.stream,
+        key=f"submission:{name}",
+        occurred_at=next_timestamp(clock, history.last.occurred_at),
+        event=Submitted(submission=submission, checked_version=history.version),
+    )
+
+
+async def find_opening(journal: Journal, stream: str) -> StoredEvent[RoomOpened] | None:
+    """Return the event that opened the room at this address, or None if there is no such room."""
+    return next(iter(select(await journal.read(stream, limit=1), RoomOpened)), None)
+
+
+class RoomJournal:
+    """One room's stream, written under its lease. `history` is its state after the events read so far."""
+
+    def __init__(self, room: str, journal: Journal, leases: Leases, clock: Clock, owner: str) -> None:
+        self._address = room_address(room)
+        self._journal = journal
+        self._leases = leases
+        self.clock = clock
+        self._owner = owner
+        self._fence: Fence | None = None
+        self._position = 0
+        self.history = RoomHistory()
+        self._write_lock = asyncio.Lock()
+        self._answers: dict[int, RoomEvent] = {}  # those that wait for the next commit
+        self._transaction = new_transaction()
+
+    async def open(self) -> None:
+        """Claim the lease, which fences any previous owner, and replay the stream."""
+        epoch, self._position = await self._leases.claim(self._address, self._owner)
+        self._fence = Fence(address=self._address, epoch=epoch)
+        self._apply_new(await self._journal.read_room(self._address))
+
+    async def catch_up(self) -> None:
+        """Read the events appended since the last read, such as submissions from the API."""
+        self._apply_new(await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize))
+
+    def _apply_new(self, events: Sequence[StoredEvent]) -> None:
+        """Apply to the history those events that it does not have yet."""
+        for stored in events:
+            if stored.version > self.history.version:  # or a concurrent call has read it
+                apply_event(self.history, stored)
+
+    async def close(self) -> None:
+        """Save the position and release the lease, so that only a later submission or alarm activates the room."""
+        if self._fence is not None:
+            try:
+                await self._leases.advance(self._fence, self._position, self.history.version)
+                await self._leases.release(self._fence)
+            except SyncError as cause:
+                log.warning("the room could not be released: %s", cause, extra={"room": self._address})
+
+    async def write(self, *events: RoomEvent, related: Sequence[NewEvent] = ()) -> None:
+        """Append events in one transaction, together with `related` events of other streams.
+
+        A key is the event's expected place in the stream, so repeating an unconfirmed append adds nothing.
+
+        Raises:
+            SyncError: The lease was lost (`Fenced`), or the journal stayed unavailable.
+        """
+        async with self._write_lock:
+            await self._write(events, related)
+
+    async def write_answer(self, event: RoomEvent) -> None:
+        """Append a twin's answer to the room's stream. Simultaneous answers share a transaction (group commit)."""
+        key = id(event)
+        self._answers[key] = event
+        try:
+            await asyncio.sleep(0)
+            async with self._write_lock:
+                if key in self._answers:
+                    batch = dict(self._answers)
+                    await self._write(batch.values())
+                    self._answers = {other: answer for other, answer in self._answers.items() if other not in batch}
+        finally:
+            self._answers.pop(key, None)
+
+    async def _write(self, events: Collection[RoomEvent], related: Sequence[NewEvent] = ()) -> None:
+        """Give events their keys and timestamps, and append them. The caller holds the write lock."""
+        at = self.history.last.occurred_at if self.history.last else None
+        new_events: list[NewEvent] = []
+        for place, event in enumerate(events, self.history.version + 1):
+            at = next_timestamp(self.clock, at)
+            new_events.append(NewEvent(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
+        await self._append(new_events, [new.replace(occurred_at=at) for new in related])
+
+    async def write_config(self, config: RoomConfig) -> None:
+        """Append the room's configuration event if the stream is still empty."""
+        if self.history.last is None:
+            await self._append([build_opening(config)])
+
+    async def begin_round(self) -> None:
+        """Start a new round that includes all submissions so far."""
+        await self.write(RoundStarted(number=self.history.current.number + 1, input_version=self.history.version))
+
+    async def set_alarm(self, due: datetime, in_s: float | None = None) -> bool:
+        """Have the room activated at `due`, and return whether that time has already come.
+
+        With `in_s`, an alarm that has rung is set to ring again in so many seconds.
+        """
+        assert self._fence is not None
+        if in_s is None:
+            in_s = (due - self.clock.now()).total_seconds()
+        else:
+            await self.clear_alarm()
+        alarm_s = await self._leases.alarm(self._fence, due.isoformat(), in_s)
+        return min(in_s, alarm_s) <= 0  # the alarm runs down even if the clock is fixed
+
+    async def clear_alarm(self) -> None:
+        """Remove the room's alarm, so that only a submission activates it."""
+        assert self._fence is not None
+        await self._leases.clear_alarm(self._fence)
+
+    async def run_unless[T](self, work: Coroutine[Any, Any, T], is_obsolete: Callable[[], bool]) -> T:
+        """Await slow `work` while reading new submissions.
+
+        Raises:
+            RoundSuperseded: They have made it obsolete, so it was cancelled between two writes.
+        """
+        task = asyncio.create_task(work)
+        try:
+            while True:
+                await asyncio.wait([task], timeout=POLL_INTERVAL_S)
+                async with self._write_lock:
+                    if task.done():
+                        return task.result()
+                    await self.catch_up()
+                    if is_obsolete():
+                        await _cancel(task)
+                        raise RoundSuperseded
+        finally:
+            await _cancel(task)
+
+    async def send_heartbeats(self) -> None:
+        """Renew the lease until cancelled or fenced. Failures are only logged, as appends are fenced anyway."""
+        while self._fence is not None:
+            await asyncio.sleep(HEARTBEAT_INTERVAL_S)
+            try:
+                await self._leases.beat(self._fence)
+            except Fenced:
+                return
+            except SyncError as cause:
+                log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
+
+    async def _append(self, events: Sequence[NewEvent], related: Sequence[NewEvent] = ()) -> None:
+        """Append events under the room's fence, and bring the history up to date with them."""
+        written = await self._journal.append([*events, *related], self._transaction, fence=self._fence)
+        for stored in written[: len(events)]:
+            if stored.version == self.history.version + 1:
+                apply_event(self.history, stored)
+            elif stored.version > self.history.version:
+                await self.catch_up()
+
+
+async def _cancel(task: asyncio.Task[Any]) -> None:
+    """Cancel a task and wait for it to end, ignoring its outcome."""
+    task.cancel()
+    await asyncio.gather(task, return_exceptions=True)

@@ -1,0 +1,98 @@
+"""Who reads a room, and which of its words they may see. A note is for its person alone."""
+
+from dataclasses import dataclass
+
+from negotiation.shared.state import RoomHistory
+from parley.rooms.debate import MEDIATOR, Message
+from parley.rooms.public import OwnPart, PublicMessage, publish_message
+from parley.rooms.submissions import Agreed, Submission, Vote, is_signed
+
+
+@dataclass(frozen=True)
+class Reader:
+    """Who reads a room.
+
+    Attributes:
+        insider: They take part in it, or opened it.
+        is_guest: They are not in its project, so they get nothing of the project's notes and other decisions.
+    """
+
+    person: str | None = None
+    insider: bool = False
+    is_guest: bool = False
+
+
+class VisibleRoom:
+    """A room's words as `reader` may see them.
+
+    Attributes:
+        shows_prose: The reader may see what twins and the mediator wrote.
+        shows_votes: The reader sees the votes and agreements that were given by hand.
+    """
+
+    def __init__(self, history: RoomHistory, reader: Reader) -> None:
+        self.history = history
+        self.reader = reader
+        self._conversation = history.conversation
+        self._config = history.get_config()
+        self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
+        self.shows_prose = reader.insider and self._is_admitted
+        self.shows_votes = reader.insider and not history.is_secret
+
+    def list_messages(self) -> list[PublicMessage]:
+        """Return the conversation, oldest first. A withdrawn or hidden message leaves a placeholder."""
+        listed = self._conversation.list_messages(with_withdrawn=True)
+        standing = {message.id for message in self._conversation.list_messages()}
+        withdrawals = {
+            posted.content.id: posted.withdrawal for posted in self._conversation.messages if posted.withdrawal
+        }
+
+        conversation = []
+        for message in filter(self._shows_message, listed):
+            shown = self._publish(message)
+            if message.id not in standing:
+                shown = shown.remove_text(is_hidden=withdrawals[message.id].by_organiser)
+            conversation.append(shown)
+        return conversation
+
+    def find_own_part(self) -> OwnPart | None:
+        """Return the reader's position and note, if they take part in a debate."""
+        person = self.reader.person
+        if person is None or person not in self._config.proposal.participants or not self._config.has_debate:
+            return None
+
+        positions = (message for message in self._conversation.list_messages() if message.kind == "position")
+        position = next((message for message in positions if message.person == person), None)
+        return OwnPart(
+            mode=self._conversation.get_mode(person),
+            position=self._publish(position) if position else None,
+            note="\n".join(source.text for source in self._conversation.get_note(person)),
+        )
+
+    def shows_author(self, submission: Submission) -> bool:
+        """Return whether the reader may know whose submission this is.
+
+        For a vote, it must be their own, or they must see the votes cast by hand. For anything else, `is_signed`
+        decides.
+        """
+        if isinstance(submission, Vote | Agreed):
+            return self.shows_votes or submission.person == self.reader.person
+        return is_signed(submission)
+
+    def _shows_message(self, message: Message) -> bool:
+        """Return whether the reader may see a message: insiders see people's, and with `shows_prose` also twins'.
+
+        Everybody sees their own, even after leaving, so that they can withdraw them.
+        """
+        if message.person == self.reader.person:
+            return True
+        return self.shows_prose if message.by_twin else self.reader.insider
+
+    def _publish(self, message: Message) -> PublicMessage:
+        """Convert a message into its public form for this reader, with its author's name."""
+        if message.person == MEDIATOR:
+            voice = "planner" if self._config.is_plan else "mediator"
+            return publish_message(message, "", None).replace(voice=voice, label=f"The {voice}")
+
+        name = self._config.format_names([message.person])
+        return publish_message(message, name, self.reader.person)
