@@ -297,7 +297,8 @@ class Twin:
     async def _write_opening(self, proposal: RoomQuestion) -> Opening:
         """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
-        digest = await self.digest_limits()
+        await self.memory.read_ahead_of_queue()
+        digest = await self.digest_stated_limits()
         async with self._enter_room(proposal) as policy:
             await self._load_posts(policy, proposal)
             opening = await self._build_speaker(policy, proposal).write_position()
@@ -317,7 +318,8 @@ class Twin:
 
     async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
         """Judge a mediator's draft with all that the twin knows. The entries used are journaled. Raises VoteError."""
-        digest = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
+        version = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
+        digest = await self.digest_stated_limits()
         reading = await self.memory.check_reading()
         async with self._enter_room(frame_question(question, draft)) as policy:
             log_sources = partial(self._log_sources, policy, question)
@@ -328,7 +330,8 @@ class Twin:
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
         has_unread = verdict.has_unread or (bool(reading.unread) and may_need_unread(question, draft))
-        return check.replace(verdict=verdict.replace(limits_digest=digest, has_unread=has_unread))
+        verdict = verdict.replace(limits_version=version, limits_digest=digest, has_unread=has_unread)
+        return check.replace(verdict=verdict)
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]

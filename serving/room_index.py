@@ -87,13 +87,6 @@ class ListedRoom:
             return lies_ahead(self.closings[-1], now)
         return self.summary.status == "open"
 
-    def get_headline(self, person: str | None) -> str:
-        """Return the decision's headline. As in the record, the mediator's is only for participants and the opener."""
-        summary = self.summary
-        if person and person in (*summary.participants, self.asked.opened_by):
-            return summary.decision
-        return summary.plain_decision or summary.decision
-
     def list_questions(self, person: str) -> list[Question]:
         """Return the result's unanswered questions for a person."""
         asked = _QUESTIONS.validate_json(self.questions_json)

@@ -105,7 +105,7 @@ class DebateRound:
         if debate.checked is None or (verdict and verdict.llm_failure):
             return False
         digest = await self.twins.try_call(person, lambda twin: twin.digest_limits())
-        return verdict is None or digest != verdict.limits_digest
+        return verdict is None or digest != verdict.limits_version
 
     def _count(self) -> Ending:
         """Count the debate as it stands, and adopt its proposal if that closes the room."""

@@ -153,14 +153,16 @@ class Debate:
         return opening.is_absent or opening.importing or bool(opening.llm_failure) or self.has_outdated_note(person)
 
     def has_outdated_note(self, person: str) -> bool:
-        """Return whether a twin has checked the proposal with other hard limits than the mediator was told of."""
+        """Return whether a twin has checked the proposal with other limits or views than the mediator was told of."""
         known = self._verdicts.get(person)
         if known is None or known.content.llm_failure or self.config.is_plan:
             return False
         if known.as_of < self._positions.get(person, -1):
             return False
         opening = self.history.conversation.openings.get(person)
-        return known.content.limits_digest != (opening.limits_digest if opening else "")
+        if opening is None:  # A newcomer is heard, unless their twin knows nothing.
+            return bool(known.content.limits_digest) or known.content.rating is not None
+        return known.content.limits_digest != opening.limits_digest
 
     def get_note(self, person: str) -> list[Source]:
         """Return what a twin has told the mediator: its note, and what it has added since its profile last changed."""

@@ -121,7 +121,8 @@ class Verdict(Value):
         doubts: What might, so that the person has to be asked.
         against: The journal IDs of the entries that speak against it.
         misses: The meetings, numbered from 1, that an optional participant cannot attend.
-        limits_digest: That of the hard limits which the twin knew.
+        limits_version: The twin's `digest_limits` just before it checked. No room closes on an outdated one.
+        limits_digest: A hash of the stated limits alone, as its `Opening` has. Appointments are in no note.
         known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
         booking_version: The stream version of the last booking that it knew, or 0.
         has_unread: The person has unread text, which may state a limit that matters here.
@@ -134,6 +135,7 @@ class Verdict(Value):
     doubts: tuple[Breach, ...] = ()
     against: tuple[str, ...] = ()
     misses: tuple[int, ...] = ()
+    limits_version: str = ""
     limits_digest: str = ""
     known_limits: tuple[str, ...] = ()
     booking_version: int | None = None

@@ -1,4 +1,4 @@
-"""What readers get of a room. `negotiation.poll.visibility` builds these types, and a field that they lack stays private."""
+"""What readers get of a room. These types are built field by field, and a field that they lack stays private."""
 
 from collections.abc import Iterable
 from datetime import date, datetime

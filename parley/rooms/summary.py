@@ -69,7 +69,6 @@ class Standing(Value):
         options: The labels of those that the organiser listed.
         winner: The label of the decision, or of the leading option if the organiser listed it.
         decision: The record's headline for the latest closing.
-        plain_decision: Code's headline, for those outside the room. Empty if `decision` is not the mediator's.
         voters: Who has an answer that holds for what leads. Never published.
         questions: The IDs of the result's unanswered questions.
         unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
@@ -95,8 +94,6 @@ class Standing(Value):
     is_best_guess: bool
     winner: str | None
     decision: str
-    plain_decision: str = Field(default="", exclude_if=lambda text: not text)
-
     voters: tuple[str, ...]
     questions: tuple[str, ...]
     unconfirmed: tuple[str, ...] = ()

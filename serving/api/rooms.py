@@ -654,10 +654,10 @@ async def list_rooms(
     if reader := reader or person or access.caller.person:
         inbox = InboxStore(services.adapters.postgres)
         unread = await inbox.select_unread_rooms(reader, [room.stream for room in rooms])
-    return [_present_room(room, access, has_unread=room.stream in unread) for room in rooms]
+    return [_present_room(room, has_unread=room.stream in unread) for room in rooms]
 
 
-def _present_room(room: ListedRoom, access: Access, *, has_unread: bool) -> RoomSummary:
+def _present_room(room: ListedRoom, *, has_unread: bool) -> RoomSummary:
     """Convert a room to the summary that lists show the caller."""
     return RoomSummary(
         room_id=room.asked.room,
@@ -672,6 +672,6 @@ def _present_room(room: ListedRoom, access: Access, *, has_unread: bool) -> Room
         provisional=room.summary.provisional,
         best_guess=room.summary.is_best_guess,
         winner=room.summary.winner,
-        decision=room.summary.decision if access.caller.owner else room.get_headline(access.caller.person),
+        decision=room.summary.decision,
         has_unread=has_unread,
     )

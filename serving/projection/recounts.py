@@ -392,7 +392,7 @@ class RecountScheduler:
         verdict = debate.get_verdict(person)
         if verdict is None or not any(_may_touch(event, debate, verdict) for event in news):
             return False
-        return await self.twin(person).call(Twin.digest_limits) != verdict.limits_digest
+        return await self.twin(person).call(Twin.digest_limits) != verdict.limits_version
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Return whether a twin missed the last count, or would now cast another ballot or offer other days.

@@ -91,7 +91,7 @@ class Debater:
             position=self._say(self.says, "view"),
             note=tuple(note),
             importing=self.is_reading,
-            limits_digest=await self.digest_limits(),
+            limits_digest=",".join(self.limits),
         )
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -113,7 +113,8 @@ class Debater:
             rating=rating,
             vetoes=_find_breaches(self.limits, lines),
             doubts=_find_breaches(self.doubts, lines),
-            limits_digest=await self.digest_limits(),
+            limits_version=await self.digest_limits(),
+            limits_digest=",".join(self.limits),
             booking_version=0,
             llm_failure=self.llm_failure,
         )
@@ -151,7 +152,7 @@ class Debater:
         return Ballot(person=self.person, ratings=tuple(ratings), limits_version=await self.digest_limits())
 
     async def digest_limits(self) -> str:
-        return ",".join(self.limits)
+        return ",".join([*self.limits, *map(str, self.busy)])
 
     def _say(self, text: str, entry: str) -> Message | None:
         ids = (f"{self.person}-{entry}",)
@@ -164,11 +165,8 @@ class Debater:
 
 
 def _find_breaches(words: Sequence[str], lines: Sequence[str]) -> list[Breach]:
-    breaches = []
-    for word in words:
-        if numbers := [number for number, line in enumerate(lines, 1) if word in line]:
-            breaches.append(Breach(evidence_id=f"no-{word}", kind="food", lines=tuple(numbers)))
-    return breaches
+    found = {word: tuple(number for number, line in enumerate(lines, 1) if word in line) for word in words}
+    return [Breach(evidence_id=f"no-{word}", kind="food", lines=numbers) for word, numbers in found.items() if numbers]
 
 
 class DebateHarness(RoomHarness):

@@ -93,7 +93,8 @@ class Twin(Debater):
         own = self._own
         own.has_missed_check = self._weather.is_llm_down or self._weather.down == self.person
         self._enter("check")
-        verdict = Verdict(person=self.person, limits_digest=await self.digest_limits(), booking_version=0)
+        digest = await self.digest_limits()
+        verdict = Verdict(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
         if self._weather.is_llm_down:
             return Check(verdict=verdict.replace(llm_failure="unavailable"))
 

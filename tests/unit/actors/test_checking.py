@@ -240,7 +240,7 @@ async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_g
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 
     checked = await twin.check_proposal(QUESTION, propose(costs=[pay(40)]))
-    assert checked.verdict.limits_digest == await twin.digest_limits() != ""
+    assert checked.verdict.limits_version == await twin.digest_limits() != ""
     assert await twin.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
     records = [event.record for event in select_events(await world.journal.read("twin/ana"), Disclosed)]
     assert [(record.noted, record.checked) for record in records] == [((budget,), ()), ((), (budget,))]

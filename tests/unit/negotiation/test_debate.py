@@ -11,7 +11,7 @@ from parley.errors import LlmUnavailable, LlmUnusable, RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.facts import Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, ProfileChanged
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, PlanSubmitted, ProfileChanged
 from parley.schedule import Interval
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
@@ -297,6 +297,26 @@ async def test_no_room_closes_on_a_check_that_is_older_than_a_limit():
     assert (await room.show()).status == "open"
     assert debate.proposal
     assert (debate.proposal.headline, debate.agreed) == ("We have sushi.", ())
+
+
+async def test_a_new_appointment_costs_one_check_before_the_closing_and_no_pass():
+    ana = Debater("ana")
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben"))
+    await room.run()
+    ana.busy = [Interval(start=OPENED_AT, end=OPENED_AT + timedelta(hours=1))]
+    await room.send(CloseRequested())
+
+    assert (ana.asked.count("check"), len(room.mediator.briefings)) == (2, 1)
+
+
+@pytest.mark.parametrize(("rating", "passes"), [(4, 2), (None, 1)])
+async def test_a_newcomer_is_heard_unless_their_twin_knows_nothing(rating: float | None, passes: int):
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana"), Debater("ben"))
+    await room.run()
+    room.twins["cem"] = Debater("cem", rates={"pizza": rating})
+    await room.send(Joined(person="cem", name="Cem"))
+
+    assert len(room.mediator.briefings) == passes
 
 
 async def test_a_withdrawal_while_the_mediator_writes_discards_its_text():
