@@ -349,6 +349,7 @@ def _list_noted(debate: Debate) -> list[str]:
 def _list_confided(debate: Debate, person: str) -> list[str]:
     """Return a person's private exchange with the mediator: its questions, their answers, and their objections."""
     confided = {said.id: said.text for said in debate.list_confided(person)}
+    posted = {message.id for message in debate.history.conversation.list_messages()}
     lines = []
     for asked in debate.questions.values():
         if asked.person != person:
@@ -356,10 +357,10 @@ def _list_confided(debate: Debate, person: str) -> list[str]:
         reply = debate.replies.get(asked.id)
         if reply is None:
             answer = "(none yet)"
-        elif reply.words is None:
-            answer = "(declined)"
-        else:
-            answer = confided.pop(reply.words, "(see the debate)")
+        elif reply.words in posted:
+            answer = "(see the debate)"
+        else:  # To withdraw an answer or a permission is to decline.
+            answer = confided.pop(reply.words or "", "(declined)")
         lines.append(f"You asked: {asked.text} {asked.sentence} Answer: {answer}")
 
     lines += [f"Wrote to you: {text}" for text in confided.values()]

@@ -269,7 +269,11 @@ class DebateMachine(RoomMachine):
 
         async def act() -> None:
             await self.system.withdraw(withdrawal)
-            self.group.withdrawn.add(word)
+            if word.startswith("zqquestion"):  # Without the permission, the sentence is private again.
+                self.group.words[word] = Word("question", withdrawal.person)
+                self.group.declined.add(word)
+            else:
+                self.group.withdrawn.add(word)
             self.referee.note_input(None)
             if withdrawal.sources:
                 self.group.people[withdrawal.person].position = ""

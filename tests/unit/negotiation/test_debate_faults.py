@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from negotiation.commands import CorrectNote, PostComment, TakeSeat
+from negotiation.commands import AnswerQuestion, CorrectNote, PostComment, TakeSeat
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.debate.mediator import Move
 from negotiation.room import Room
@@ -244,6 +244,18 @@ async def test_a_withdrawal_hides_a_proposal_and_a_private_question_before_and_a
     assert (await room.history()).list_open_questions() == []
     await room.run()
     assert "honey" not in await read_everything(room, "ben")
+
+
+async def test_a_permission_that_is_withdrawn_counts_as_declined():
+    asked = PrivateQuestion(id="q1", person="ana", text="May I tell them?", sentence="I keep bees.")
+    room = await start(Move(PIZZA, [asked]), PIZZA)
+    await room.send(AnswerQuestion("ana", "q1", "Tell them"))
+    told = (await room.show()).conversation[-1]
+    await room.pause()
+    assert room.mediator.briefings[-1].confided["ana"][0].endswith("(see the debate)")
+
+    await room.send(Withdrawal(person="ana", message=told.id))
+    assert room.mediator.briefings[-1].confided["ana"][0].endswith("(declined)")
 
 
 async def test_the_summary_has_a_headline_only_once_it_is_adopted():
