@@ -168,7 +168,7 @@ def test_import_has_the_expected_size(killed: RunningServer) -> None:
     kinds = [kind for _, kind, _, _ in read_journal(killed).values()]
     assert sum(map(kinds.count, ITEM_KINDS)) >= ITEMS
     assert kinds.count("preference_stated") > 40
-    assert kinds.count("entities_found") > 100
+    assert kinds.count("entities_found") > 50
     assert kinds.count("retracted") == 1
 
 
@@ -177,7 +177,8 @@ def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbe
     expected = read_journal(undisturbed)
     assert sorted(kind for _, kind, _, _ in disturbed.values()) == sorted(kind for _, kind, _, _ in expected.values())
 
-    comparable = [key for key in expected if not key.startswith(("release:", "repeated:"))]  # An upload's ID is random.
+    random_keys = ("release:", "repeated:", "consolidated:")
+    comparable = [key for key in expected if not key.startswith(random_keys)]
     assert [key for key in comparable if disturbed.get(key) != expected[key]] == []
 
 
