@@ -30,8 +30,8 @@ conditions. Settle what would bring the dispute back. State a rule for each alle
 each rejected alternative, dissent that was voiced and still stands, open points, and next steps with owner and date. \
 Leave a section out rather than pad it.
 - {_FACTS}
-Invent no fact, price or agreement, conclude nothing from silence, and do not mention twins. Once adopted, this text is \
-the record, so the members' own agreement is no condition or step in it.
+Invent no fact, price or agreement, conclude nothing from silence, and do not mention twins. Once adopted, this text \
+is the record, so the members' own agreement is no condition or step in it.
 
 The `debate`, the `project` and what is `told_openly` are public. Honour all that you know `in_confidence`, but never \
 mention it, borrow its words, hint at it or let its person stand out. Where the real reason is confidential, give a \
