@@ -71,7 +71,7 @@ class CheckRequest(NamedTuple):
     is_optional: bool = False
 
 
-class Reading(NamedTuple):
+class DraftReading(NamedTuple):
     """The LLM's answer, with journal IDs in place of its numbers for evidence."""
 
     rating: float | None = None
@@ -80,7 +80,7 @@ class Reading(NamedTuple):
     struck: Sequence[int] = ()
 
 
-async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1) -> Reading:
+async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1) -> DraftReading:
     """Have the LLM check a draft. While the prompt is too large, halve its `share` of the evidence and the debate."""
     known = request.known
     lines = number_items([*request.proposal, *request.questions])
@@ -100,7 +100,7 @@ async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1)
     }
     data = present_request(known, evidence, share) | {name: value for name, value in draft.items() if value}
 
-    def read(answer: CheckedProposal) -> Reading:
+    def read(answer: CheckedProposal) -> DraftReading:
         """Resolve the answer's numbers. Raises ValueError for an unknown one, or another scale."""
         limits = (*answer.breaks, *answer.may_break)
         require_numbers([*answer.against, *(limit.evidence for limit in limits)], evidence, "evidence")
@@ -110,7 +110,7 @@ async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1)
 
         cited = [evidence[number].entry for number in answer.against]
         against = list(dict.fromkeys(entry.id for entry in cited if entry))
-        return Reading(answer.rating, _read_limits(answer, evidence), against, sorted(set(answer.struck)))
+        return DraftReading(answer.rating, _read_limits(answer, evidence), against, sorted(set(answer.struck)))
 
     limits = [limit.value.describe(known.profile.timezone) for limit in known.profile.limits]
     try:
@@ -211,7 +211,7 @@ class Checker:
         try:
             reading = await self._ask_llm(draft)
         except LlmError as error:
-            reading = Reading()
+            reading = DraftReading()
             verdict = verdict.replace(llm_failure=error.failure)
         if draft.proposal is None:
             return Check(verdict=verdict, struck=tuple(reading.struck))
@@ -237,10 +237,10 @@ class Checker:
         )
         return Check(verdict=verdict, struck=tuple(reading.struck), entries=await self._tell_mediator(verdict))
 
-    async def _ask_llm(self, draft: Draft) -> Reading:
+    async def _ask_llm(self, draft: Draft) -> DraftReading:
         """Have the LLM read a draft, unless there is none or the twin knows nothing. Raises LlmError."""
         if self.model is None:
-            return Reading()
+            return DraftReading()
 
         question = self.question
         profile = self.policy.profile
@@ -253,7 +253,7 @@ class Checker:
         has_spoken = any(message.person == profile.person for message in question.messages)
         has_profile = profile.current or profile.precedents or profile.value_summary
         if not (has_profile or known.passages or has_spoken or draft.confided):
-            return Reading()
+            return DraftReading()
 
         request = CheckRequest(
             known=known.replace(debate=question.list_heard()),  # A ballot leaves out the person's own messages.

@@ -22,7 +22,6 @@ from parley.rooms.submissions import (
     BallotAccepted,
     CandidateAnswer,
     CloseRequested,
-    Confided,
     DeadlineChanged,
     GroupSizeChanged,
     IssuesReviewed,
@@ -36,6 +35,7 @@ from parley.rooms.submissions import (
     Reopened,
     Submission,
     Vote,
+    WordsConfided,
 )
 
 _MAX_ACTIONS = 100
@@ -55,7 +55,7 @@ def build_input_events(
     Raises:
         RequestError: The room does not accept it in its present state, or its person has sent too many (409).
     """
-    if isinstance(submission, Message | Confided | NoteCorrected | Withdrawal):
+    if isinstance(submission, Message | WordsConfided | NoteCorrected | Withdrawal):
         return build_comment_events(history, submission, clock, reopen=reopen)
     return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
 

@@ -7,7 +7,7 @@ from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline
-from negotiation.shared.ending import Ending, build_blank_tally, find_close_reason
+from negotiation.shared.ending import RoundEnd, build_blank_tally, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded, book_result
 from negotiation.shared.lifecycle import list_lasting_questions
 from negotiation.shared.state import RoomHistory
@@ -29,7 +29,7 @@ _OUTAGE_POLL_S = 30.0
 
 
 async def commit_result(
-    journal: RoomJournal, ending: Ending, members: Collection[str], learner: Learner | None = None
+    journal: RoomJournal, ending: RoundEnd, members: Collection[str], learner: Learner | None = None
 ) -> None:
     """Write a round's result with the room's summary.
 
@@ -71,7 +71,7 @@ async def commit_result(
 async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
     """Commit the result of a cancelled room. It replaces any earlier decision."""
     result = Result(outcome="cancelled", winner=None, tally=build_blank_tally(journal.history))
-    await commit_result(journal, Ending(result, "organiser"), members)
+    await commit_result(journal, RoundEnd(result, "organiser"), members)
 
 
 async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
@@ -90,7 +90,7 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
     log.error("room aborted after repeated failures", exc_info=error)
     result = Result(outcome="failed", winner=None, tally=build_blank_tally(journal.history))
     closed_by = find_close_reason(journal.history, result, has_all_answers=False)
-    await commit_result(journal, Ending(result, closed_by), members)
+    await commit_result(journal, RoundEnd(result, closed_by), members)
     return True
 
 

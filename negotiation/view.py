@@ -57,7 +57,6 @@ from parley.rooms.public import (
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import format_option
 from parley.rooms.submissions import (
-    Confided,
     CountRetried,
     NoteCorrected,
     Objected,
@@ -65,6 +64,7 @@ from parley.rooms.submissions import (
     ProfileChanged,
     RoomAnswer,
     Vote,
+    WordsConfided,
 )
 
 
@@ -407,7 +407,7 @@ class RoomView:
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
                 return False
-            case Submitted(submission=Objected() | Confided() | PauseEnded()):
+            case Submitted(submission=Objected() | WordsConfided() | PauseEnded()):
                 return False
             case RoomOpened() | Submitted() | RoundStarted() | ActionRecorded():
                 return True

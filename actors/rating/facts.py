@@ -16,7 +16,7 @@ from parley.profile.hours import FEWEST_DAYS
 from parley.profile.matching import MatchOption, MatchRequest
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
-from parley.rooms.facts import Task
+from parley.rooms.facts import AssignedTask
 from parley.rooms.proposals import Breach, LimitKind, Resolution
 from parley.rooms.question import RoomQuestion
 from parley.schedule import SERIES_HORIZON, Period, load_zone, span_days
@@ -172,7 +172,7 @@ class FactChecker:
         return total
 
 
-def _group_by_days(tasks: Sequence[Task]) -> Iterator[tuple[Period | None, Sequence[Task]]]:
+def _group_by_days(tasks: Sequence[AssignedTask]) -> Iterator[tuple[Period | None, Sequence[AssignedTask]]]:
     """Yield all tasks without days, and then each run of days with the tasks that must be done within it."""
     if tasks:
         yield None, tasks

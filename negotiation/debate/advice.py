@@ -9,7 +9,7 @@ from datetime import date, datetime
 from statistics import fmean
 from zoneinfo import ZoneInfo
 
-from negotiation.debate.mediator import Advice
+from negotiation.debate.mediator import CountAdvice
 from negotiation.shared.opinions import Opinions
 from negotiation.shared.panel import Panel
 from negotiation.shared.state import RoomHistory
@@ -24,7 +24,9 @@ from parley.rooms.question import RoomQuestion
 _MAX_DAYS = 31
 
 
-async def compute_advice(history: RoomHistory, twins: Panel, now: datetime, meetings: Iterable[datetime]) -> Advice:
+async def compute_advice(
+    history: RoomHistory, twins: Panel, now: datetime, meetings: Iterable[datetime]
+) -> CountAdvice:
     """Sum up the round's ballots, and compare calendars on the days of the options and of further `meetings`."""
     question = history.build_proposal(history.current)
     opinions = Opinions(question, history.current.ballots, now)
@@ -39,7 +41,7 @@ async def compute_advice(history: RoomHistory, twins: Panel, now: datetime, meet
 
     zone = ZoneInfo(question.timezone)
     days = sorted({start.astimezone(zone).date() for start in starts if start >= now})
-    return Advice(
+    return CountAdvice(
         options=options,
         free_times=await _list_free_times(question, twins, days[:_MAX_DAYS]),
         split=await asyncio.to_thread(_describe_split, opinions) if question.tasks else (),

@@ -28,7 +28,7 @@ class TwinQuestion:
 
 
 @dataclass(frozen=True)
-class Advice:
+class CountAdvice:
     """What code has worked out from the sealed ballots and the calendars. It names nobody, except as a task's owner.
 
     Attributes:
@@ -78,7 +78,7 @@ class Briefing:
     question: RoomQuestion
     now: datetime
     project: ProjectBriefing = field(default_factory=ProjectBriefing)
-    advice: Advice = field(default_factory=Advice)
+    advice: CountAdvice = field(default_factory=CountAdvice)
     notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
     confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
     standing: Proposal | None = None

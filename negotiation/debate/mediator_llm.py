@@ -21,7 +21,7 @@ from parley.ports import ChatModel
 from parley.profile.base import parse_amount
 from parley.records import Value
 from parley.rooms.debate import Message, Source
-from parley.rooms.facts import Cost, Dish, Facts, Meeting, Task
+from parley.rooms.facts import AssignedTask, Dish, Expense, Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion, Proposal, Resolution
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period
@@ -285,7 +285,7 @@ def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) ->
     costs = []
     for cost in written.costs:
         price = Price(amount=parse_amount(cost.amount), currency=cost.currency, per=cost.per)
-        costs.append(Cost(label=cost.label, price=price, people=_find_people(question, cost.members)))
+        costs.append(Expense(label=cost.label, price=price, people=_find_people(question, cost.members)))
 
     tasks = []
     for task in written.tasks:
@@ -293,7 +293,7 @@ def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) ->
         if task.last_day:
             days = Period(start=task.first_day or min(now.astimezone(zone).date(), task.last_day), end=task.last_day)
         owner = _find_person(question, task.owner)
-        tasks.append(Task(label=task.label, owner=owner, hours=task.hours or None, days=days))
+        tasks.append(AssignedTask(label=task.label, owner=owner, hours=task.hours or None, days=days))
 
     facts = Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=written.dishes, tasks=tuple(tasks))
     facts.to_question(question)  # It raises ValueError now for what could not be checked or booked later.

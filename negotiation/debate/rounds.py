@@ -13,7 +13,7 @@ from negotiation.debate.passes import Pass, announce, build_check_events
 from negotiation.debate.review import ask_for_check
 from negotiation.debate.schedule import find_next_pass, is_pass_due
 from negotiation.debate.state import Debate
-from negotiation.shared.ending import Ending, find_close_reason
+from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.panel import MAX_RENEWALS, Panel
 from negotiation.shared.turns import Chat, run_together
@@ -43,7 +43,7 @@ class DebateRound:
     def _debate(self) -> Debate:
         return Debate(self.journal.history)
 
-    async def decide(self) -> Ending:
+    async def decide(self) -> RoundEnd:
         """Bring the proposal and the twins' verdicts up to date, and count. Raises RoundSuperseded."""
         debate = self._debate
         present = self.twins.list_present(debate.config.veto_holders)
@@ -107,24 +107,24 @@ class DebateRound:
         digest = await self.twins.try_call(person, lambda twin: twin.digest_limits())
         return verdict is None or digest != verdict.limits_version
 
-    def _count(self) -> Ending:
+    def _count(self) -> RoundEnd:
         """Count the debate as it stands, and adopt its proposal if that closes the room."""
         debate = self._debate
         result = count_debate(debate, self.members)
         closed_by = self._find_close_reason(debate, result)
         if closed_by is None:
-            return Ending(result)
+            return RoundEnd(result)
 
         result = adopt(debate, result)
         asked = debate.config.proposal
         if result.winner is None:
-            return Ending(result, closed_by)
+            return RoundEnd(result, closed_by)
 
         wording = result.winner.wording
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
         lessons = [AgreementLesson(person, asked.room, asked.project, asked.question, wording) for person in agreed]
-        return Ending(result, closed_by, lessons)
+        return RoundEnd(result, closed_by, lessons)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
         """Return why the room closes now, if it does. It never does by itself before a pass, or as a plan in review."""

@@ -8,7 +8,6 @@ from negotiation.debate.state import Debate
 from negotiation.shared.deadline import find_deadline, is_closing
 from parley.rooms.debate import Message
 from parley.rooms.submissions import (
-    Confided,
     ContextChanged,
     CountRetried,
     IssuesReviewed,
@@ -21,6 +20,7 @@ from parley.rooms.submissions import (
     ProfileChanged,
     QuestionAnswered,
     Reopened,
+    WordsConfided,
 )
 
 MAX_PASSES = 3
@@ -117,7 +117,7 @@ def _list_submitted_causes(debate: Debate) -> Iterator[_Cause]:
         if stored.version <= debate.heard_version or stored.version in hidden:
             continue
         match stored.event.submission:
-            case Message() | Confided() | NoteCorrected() as said if said.id not in answers:
+            case Message() | WordsConfided() | NoteCorrected() as said if said.id not in answers:
                 yield _Cause(said.person, stored.occurred_at)
             case QuestionAnswered() | LimitAnswered(is_possible=False):
                 yield _Cause(said_at=stored.occurred_at)

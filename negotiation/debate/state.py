@@ -23,7 +23,6 @@ from parley.rooms.proposals import Check, PrivateQuestion, Proposal, Verdict
 from parley.rooms.submissions import (
     Agreed,
     BallotAccepted,
-    Confided,
     IssuesReviewed,
     Joined,
     Left,
@@ -35,6 +34,7 @@ from parley.rooms.submissions import (
     Removed,
     Reopened,
     Submission,
+    WordsConfided,
 )
 
 type Answer = Agreed | Objected | BallotAccepted
@@ -172,7 +172,7 @@ class Debate:
                 entries |= {source.id: source for source in known.content.entries}
         return list(entries.values())
 
-    def list_confided(self, person: str) -> list[Confided]:
+    def list_confided(self, person: str) -> list[WordsConfided]:
         """Return what a person has written to the mediator alone, oldest first."""
         confided = self.history.conversation.confidences
         return [said.content for said in confided if said.person == person and said.hidden_at is None]

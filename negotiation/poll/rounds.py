@@ -11,7 +11,7 @@ from negotiation.poll.questions import keep_most_urgent
 from negotiation.poll.statements import Statements
 from negotiation.poll.tally import Count, count_room
 from negotiation.poll.turnout import has_doubted_vote
-from negotiation.shared.ending import Ending, find_close_reason
+from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.lifecycle import list_lasting_questions
 from negotiation.shared.panel import Panel
@@ -42,7 +42,7 @@ class Poll:
         self._chat = chat
         self._counts: dict[int, Count] = {}  # by stream version
 
-    async def decide(self) -> Ending:
+    async def decide(self) -> RoundEnd:
         """Count the round, and journal what has changed in its count. A vote alone asks no twin for a ballot.
 
         Raises:
@@ -65,7 +65,7 @@ class Poll:
         result = count.result
         closed_by = self._find_close_reason(result)
         questions = list_lasting_questions(result, closed_by) if closed_by else result.interim_questions
-        return Ending(result.replace(questions=keep_most_urgent(questions)), closed_by)
+        return RoundEnd(result.replace(questions=keep_most_urgent(questions)), closed_by)
 
     def _find_close_reason(self, result: Result) -> CloseReason | None:
         has_all_answers = _has_all_answers(self._history, result, self._members)

@@ -9,7 +9,7 @@ from parley.journal import NewEvent
 from parley.posts import CONTEXT_MESSAGES, confide_to_twin, copy_to_twin, forget_copy, hide_copy
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import Confided, Submission
+from parley.rooms.submissions import Submission, WordsConfided
 
 
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
@@ -20,7 +20,7 @@ def build_copy_events(history: RoomHistory, submission: Submission, at: datetime
             context = _list_context(history, submission)
             words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
             return [copy_to_twin(person, id, words, at)]
-        case Confided(person=person, id=id, text=text):
+        case WordsConfided(person=person, id=id, text=text):
             asked = history.get_config().proposal
             about = _quote_answered(history, submission)
             return [confide_to_twin(person, id, project=asked.project, room=asked.room, about=about, text=text, at=at)]
@@ -39,7 +39,7 @@ def _list_context(history: RoomHistory, comment: Message) -> tuple[str, ...]:
     return tuple(ids[-CONTEXT_MESSAGES:])
 
 
-def _quote_answered(history: RoomHistory, confided: Confided) -> str:
+def _quote_answered(history: RoomHistory, confided: WordsConfided) -> str:
     """Return the mediator's question or headline that a person has answered in confidence."""
     conversation = history.conversation
     for said in (*conversation.messages, *conversation.texts):

@@ -21,7 +21,7 @@ from parley.options import Candidate
 from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Confided, GuestsAdmitted, NoteCorrected, Submission
+from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, Submission, WordsConfided
 
 
 @dataclass
@@ -82,7 +82,7 @@ class Conversation:
         self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
-        self.confidences: list[Contribution[Confided]] = []
+        self.confidences: list[Contribution[WordsConfided]] = []
         self.texts: list[Contribution[Proposal | PrivateQuestion]] = []
         self.openings: dict[str, Opening] = {}
         self.opened_at: dict[str, int] = {}
@@ -194,7 +194,7 @@ class Conversation:
         match submission:
             case Message():
                 self._add_message(self.messages, submission, version)
-            case Confided(id=id, person=person):
+            case WordsConfided(id=id, person=person):
                 self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()

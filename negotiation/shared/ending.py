@@ -13,7 +13,7 @@ from parley.rooms.submissions import CloseRequested, GroupSizeChanged, Left, Rem
 
 
 @dataclass(frozen=True)
-class Ending:
+class RoundEnd:
     """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `lessons`."""
 
     result: Result

@@ -20,13 +20,13 @@ from parley.records import Value
 from parley.rooms.debate import Message
 
 
-class Speech(Value):
+class Posts(Value):
     """All that an agent posts in one turn, which may be nothing."""
 
     messages: tuple[Message, ...] = ()
 
 
-_Post = StructuredMessage[Speech]
+_Post = StructuredMessage[Posts]
 
 
 class GroupChat:
@@ -120,7 +120,7 @@ class _Agent(BaseChatAgent):
 
         said = await self.turn(list(self._heard))
         self._heard += said
-        return Response(chat_message=_Post(content=Speech(messages=tuple(said)), source=self.name))
+        return Response(chat_message=_Post(content=Posts(messages=tuple(said)), source=self.name))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from negotiation.shared.state import RoomHistory
 from parley.rooms.debate import Message
-from parley.rooms.submissions import Confided, Submission
+from parley.rooms.submissions import Submission, WordsConfided
 
 
 @dataclass(frozen=True)
@@ -13,7 +13,7 @@ class RoomInput:
     """A submission, and the `comment` or confidence that is stored in the same transaction."""
 
     submission: Submission
-    comment: Message | Confided | None = None
+    comment: Message | WordsConfided | None = None
 
 
 class RoomCommand(ABC):

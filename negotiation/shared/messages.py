@@ -9,7 +9,7 @@ from parley.identity import derive_id
 from parley.journal import NewEvent
 from parley.ports import Clock
 from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.submissions import Confided, NoteCorrected
+from parley.rooms.submissions import NoteCorrected, WordsConfided
 from parley.text.credentials import has_credentials
 
 MAX_MESSAGES = 50
@@ -53,7 +53,7 @@ def write_comment(
     return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
 
 
-def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> Confided:
+def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> WordsConfided:
     """Return a person's words for the mediator alone. A retry gets the same ID. Raises RequestError (422).
 
     Args:
@@ -61,7 +61,7 @@ def write_confidence(history: RoomHistory, person: str, text: str, replies_to: s
     """
     _refuse_credentials(text)
     id = derive_id("confidence", history.get_config().proposal.room, person, replies_to, text)
-    return Confided(id=str(id), person=person, text=text, replies_to=replies_to)
+    return WordsConfided(id=str(id), person=person, text=text, replies_to=replies_to)
 
 
 def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
@@ -95,7 +95,11 @@ def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
 
 
 def build_comment_events(
-    history: RoomHistory, said: Message | Confided | NoteCorrected | Withdrawal, clock: Clock, *, reopen: bool = False
+    history: RoomHistory,
+    said: Message | WordsConfided | NoteCorrected | Withdrawal,
+    clock: Clock,
+    *,
+    reopen: bool = False,
 ) -> list[NewEvent]:
     """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""
     if said in history.get_submissions().get_own(said.person).values():

@@ -97,6 +97,15 @@ class Allergy(Model):
     allergen: str
 
 
+class AssignedTask(Model):
+    """Work that its `owner` does once, within its `days`."""
+
+    label: str
+    owner: str
+    hours: float | None = None
+    days: parley.schedule.Period | None = None
+
+
 class AssignmentIssue(Model):
     """A task, which is its `subject`. Its candidates have the IDs and names of those who may do it.
 
@@ -698,21 +707,21 @@ class Excerpt(Model):
     after: str
 
 
-class Facts(Model):
-    """All that code knows of a proposal. Whatever is missing here is for the twins' LLM to judge."""
-
-    meetings: list[Meeting] = Field(default_factory=list)
-    costs: list[FactsCost] = Field(default_factory=list)
-    dishes: list[Dish] = Field(default_factory=list)
-    tasks: list[Task] = Field(default_factory=list)
-
-
-class FactsCost(Model):
+class Expense(Model):
     """What people pay themselves. `people` is empty for everybody."""
 
     label: str
     price: parley.attributes.Price
     people: list[str] = Field(default_factory=list)
+
+
+class Facts(Model):
+    """All that code knows of a proposal. Whatever is missing here is for the twins' LLM to judge."""
+
+    meetings: list[Meeting] = Field(default_factory=list)
+    costs: list[Expense] = Field(default_factory=list)
+    dishes: list[Dish] = Field(default_factory=list)
+    tasks: list[AssignedTask] = Field(default_factory=list)
 
 
 class Faithfulness(Model):
@@ -2657,15 +2666,6 @@ class SummaryOut(Model):
     summary: TwinSummary
     conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
-
-
-class Task(Model):
-    """Work that its `owner` does once, within its `days`."""
-
-    label: str
-    owner: str
-    hours: float | None = None
-    days: parley.schedule.Period | None = None
 
 
 class TaskShare(Model):

@@ -46,7 +46,7 @@ class Meeting(Value):
         return Candidate(id=id, label=self.label, attributes=OptionAttributes(recurrence=series))
 
 
-class Cost(Value):
+class Expense(Value):
     """What people pay themselves. `people` is empty for everybody."""
 
     label: Phrase
@@ -71,7 +71,7 @@ class Dish(Value):
         return Candidate(id=derive_id("dish", self.label).hex, label=self.label, attributes=attributes)
 
 
-class Task(Value):
+class AssignedTask(Value):
     """Work that its `owner` does once, within its `days`."""
 
     label: str = Field(min_length=1, max_length=190)
@@ -84,9 +84,9 @@ class Facts(Value):
     """All that code knows of a proposal. Whatever is missing here is for the twins' LLM to judge."""
 
     meetings: tuple[Meeting, ...] = ()
-    costs: tuple[Cost, ...] = ()
+    costs: tuple[Expense, ...] = ()
     dishes: tuple[Dish, ...] = ()
-    tasks: tuple[Task, ...] = ()
+    tasks: tuple[AssignedTask, ...] = ()
 
     def select(self, person: str) -> "Facts":
         """Return the facts that ask something of one person."""

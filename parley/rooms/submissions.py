@@ -82,7 +82,7 @@ class Objected(Value):
     is_veto: bool = False
 
 
-class Confided(Value):
+class WordsConfided(Value):
     """What a person writes to the mediator alone. It `replies_to` a proposal's message or a question, by ID."""
 
     kind: Literal["confidence"] = "confidence"
@@ -316,7 +316,7 @@ type Submission = Annotated[
     Vote
     | Agreed
     | Objected
-    | Confided
+    | WordsConfided
     | PlanSubmitted
     | Annotated[CandidateAnswer | BallotAccepted | QuestionAnswered | LimitAnswered, Field(discriminator="about")]
     | Message

@@ -28,7 +28,7 @@ from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import Breach
-from parley.rooms.submissions import CandidateAnswer, Confided, LimitAnswered, NoteCorrected, Vote
+from parley.rooms.submissions import CandidateAnswer, LimitAnswered, NoteCorrected, Vote, WordsConfided
 from parley.text.times import parse_time_pattern
 
 _FORMER_MEMBER = "A former member"
@@ -114,7 +114,7 @@ class HiddenWords:
                 return event.replace(message=_erase_message(message))
             case Submitted(submission=Message() as message):
                 return event.replace(submission=_erase_message(message))
-            case Submitted(submission=NoteCorrected() | Confided() as words):
+            case Submitted(submission=NoteCorrected() | WordsConfided() as words):
                 return event.replace(submission=words.replace(text=ERASED))
             case NoteExtended(entries=entries):
                 return event.replace(entries=_blank(entries))

@@ -22,7 +22,7 @@ from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
-from parley.rooms.facts import Cost, Dish, Facts, Meeting, Task
+from parley.rooms.facts import AssignedTask, Dish, Expense, Facts, Meeting
 from parley.rooms.proposals import Check, Draft, Proposal, Resolution
 from parley.schedule import Period
 from tests.profiles import NOW, make_entry
@@ -48,12 +48,12 @@ def propose(**facts: Any) -> Draft:
     return Draft(proposal=Proposal(resolution=resolution, explanation="Ben has a garden."))
 
 
-def pay(amount: int, per: str = "month", currency: str = "EUR", **fields: Any) -> Cost:
-    return Cost(label=f"Fee {amount}", price=Price(amount=amount, currency=currency, per=per), **fields)
+def pay(amount: int, per: str = "month", currency: str = "EUR", **fields: Any) -> Expense:
+    return Expense(label=f"Fee {amount}", price=Price(amount=amount, currency=currency, per=per), **fields)
 
 
-def work(hours: float | None, days: Period | None = WEEK, owner: str = "ana") -> Task:
-    return Task(label=f"Task {hours}", owner=owner, hours=hours, days=days)
+def work(hours: float | None, days: Period | None = WEEK, owner: str = "ana") -> AssignedTask:
+    return AssignedTask(label=f"Task {hours}", owner=owner, hours=hours, days=days)
 
 
 def approve() -> ScriptedModel:

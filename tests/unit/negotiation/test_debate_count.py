@@ -10,7 +10,7 @@ from negotiation.shared.reader import Reader
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked
 from parley.journal import select_events
-from parley.rooms.facts import Facts, Meeting, Task
+from parley.rooms.facts import AssignedTask, Facts, Meeting
 from parley.rooms.submissions import CloseRequested
 from parley.schedule import Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
@@ -155,7 +155,7 @@ async def test_twins_stand_in_at_the_deadline(ratings: list[float | None], outco
 async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
     evening = OPENED_AT + timedelta(days=4, hours=10)
     meeting = Meeting(label="Dinner", start=evening, end=evening + timedelta(hours=2), people=("ana",))
-    task = Task(label="Bake", owner="ben", hours=2, days=Period(start=evening.date(), end=evening.date()))
+    task = AssignedTask(label="Bake", owner="ben", hours=2, days=Period(start=evening.date(), end=evening.date()))
     proposal = make_proposal("We meet.", facts=Facts(meetings=(meeting,), tasks=(task,)))
     room = DebateHarness(ScriptedMediator([proposal]), Debater("ana"), Debater("ben"))
     await room.run()

@@ -19,7 +19,7 @@ from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing
 from parley.errors import LlmUnusable, RequestError
 from parley.rooms.debate import Opening, Withdrawal
-from parley.rooms.facts import Cost, Facts
+from parley.rooms.facts import Expense, Facts
 from parley.rooms.proposals import Check, Draft, PrivateQuestion
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
@@ -131,7 +131,7 @@ async def test_the_mediator_cannot_exceed_the_budget_of_the_project():
     def price(amount: int) -> Price:
         return Price(amount=amount, currency="EUR", per="person")
 
-    dear = make_proposal("We have caviar.", facts=Facts(costs=(Cost(label="Dinner", price=price(90)),)))
+    dear = make_proposal("We have caviar.", facts=Facts(costs=(Expense(label="Dinner", price=price(90)),)))
     budget = CitedBudget(source="b1", quote="At most 20 euros each.", limit=price(20))
     project = AsyncMock(**{"load_budgets.return_value": (budget,), "load_briefing.return_value": ProjectBriefing()})
     room = DebateHarness(ScriptedMediator([dear]), Debater("ana"), Debater("ben"), wait_for_people=False)

@@ -19,7 +19,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.profile.calendars import Slot
 from parley.profile.tastes import Preference
 from parley.rooms.debate import Withdrawal
-from parley.rooms.facts import Facts, Meeting, Task
+from parley.rooms.facts import AssignedTask, Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged
 from parley.schedule import Period
@@ -39,7 +39,9 @@ from tests.profiles import make_entry
 START = OPENED_AT + timedelta(days=7)
 FACTS = Facts(
     meetings=(Meeting(label="Dinner", start=START, end=START + timedelta(hours=2)),),
-    tasks=(Task(label="Book a table", owner="ben", hours=1, days=Period(start=OPENED_AT.date(), end=START.date())),),
+    tasks=(
+        AssignedTask(label="Book a table", owner="ben", hours=1, days=Period(start=OPENED_AT.date(), end=START.date())),
+    ),
 )
 PIZZA = make_proposal("We have pizza.", "- It costs little.", "Because of zqxreason.", FACTS)
 SUSHI = make_proposal("We have sushi.", "- It is fresh.")
