@@ -180,6 +180,8 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     friends["Uma"].expect_text("Uma can accept sushi if need be.")
     inspect(friends["Uma"], "why")
 
+    for tab in (tess, *friends.values()):  # The scripted twin infers nothing from their votes.
+        tell_twin(tab, shared, "I love curry. I hate pizza.")
     tess.follow("Ask them something else")
     tess.type("What shall we decide?", "Dinner next week: curry or pizza?")
     tess.press("Continue")
@@ -194,6 +196,13 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
         tab.expect_text("Your answer is in.")
         assert count_clicks_and_fields(tab) == [1, 0]
     expect(tess.decision).to_have_text("Decided: curry.")
+
+
+def tell_twin(tab: Tab, server: RunningServer, message: str) -> None:
+    headers = {"X-Requested-With": "test"}
+    uid = tab.page.request.get(f"{server.url}/me", headers=headers).json()["person"]
+    body = {"session_id": "tastes", "message": message}
+    assert tab.page.request.post(f"{server.url}/twin/{uid}/chat?stream=false", data=body, headers=headers).ok
 
 
 def ask_first_question(tab: Tab) -> str:

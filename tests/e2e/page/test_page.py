@@ -209,7 +209,7 @@ def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.follow("Open my sources")
     tab.follow("Chat")
     tab.follow(STORY.people[0].ask)
-    expect(tab.page.get_by_role("log")).to_contain_text("sardines")
+    expect(tab.page.get_by_role("log")).to_contain_text("one charcoal grill")
 
 
 def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: Tab) -> None:
