@@ -170,6 +170,24 @@ def test_a_private_exchange_is_in_one_export_and_goes_with_an_erasure(cooks: Coo
     assert "zqxanswered" in str(cooks.read_export("ben")), "his own twin keeps his own words"
 
 
+def test_erasing_an_absent_author_erases_what_the_mediator_repeated(cooks: Cooks, llm: ScriptedEndpoint) -> None:
+    cooks.join("cleo", cooks.link).raise_for_status()
+    said = cooks["cleo"].api.post_message(cooks.id, text="The key is at the zqxlodge.")
+    llm.play(Scenario(moves=[Move("We bake bread."), Move("We cook at the zqxlodge.", when="zqxlodge")]))
+    room = cooks.debate()
+    assert cooks.view("ben", room)["proposal"]["headline"] == "We cook at the zqxlodge."
+    events = stores.events(cooks.server, f"room/{room}")
+    citing = {kind for _, _, _, kind, _, payload in events if said.id in str(payload)}
+    assert citing == {"pass_started"}, "nothing else leads the erasure to the room"
+
+    cooks["cleo"].http.delete(f"/people/{cooks.uid('cleo')}").raise_for_status()
+
+    assert "zqxlodge" not in str(stores.events(cooks.server, f"room/{room}"))
+    wait_for(lambda: (cooks.view("ben", room)["proposal"] or {}).get("headline") == "We bake bread.", "a pass follows")
+    cooks["ana"].wait_for_projections()
+    assert stores.find_tables_holding(cooks.server, "zqxlodge") == []
+
+
 def test_a_plan_under_review_notifies_nobody(cooks: Cooks) -> None:
     room = cooks["ana"].api.submit_plan(project=cooks.id, title="Lunch", text="We cook a stew.").room_id
     cooks.read(room)
