@@ -37,10 +37,13 @@ def extract(text: str) -> dict[str, Any]:
     """Return a scripted extraction of the statements in a prompt.
 
     Word each statement without what follows its comma. Only "I hate" is carelessly given with its cause.
+    What follows "Keep this private: " is for its person alone.
     """
     statements = []
     for found in re.finditer(rf"(I ({'|'.join(_VERBS)}) ([\w ]+))[\w ,]*\.", text[text.index("<text") :]):
         (kind, audience) = _VERBS[found[2]]
+        if f"Keep this private: {found[0]}" in text:
+            audience = "self"
         wording = found[0] if found[2] == "hate" else f"{found[1]}."
         claim = {"quote": found[0], "kind": kind, "object": found[3]}
         statements.append(claim | {"audience": audience, "wording": wording})
