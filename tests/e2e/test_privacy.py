@@ -501,7 +501,7 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
 
         texts = [club.read_everything([room])]
         texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
-        assert "The result is secret until the room closes. 1 has answered." in texts[1]
+        assert "The result is secret until the room closes. Waiting for 1 more person." in texts[1]
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())
