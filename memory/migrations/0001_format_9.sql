@@ -993,7 +993,7 @@ BEGIN
     WHERE uid IS NOT NULL;
 END $$;
 
--- The status changes as in negotiation/shared/state.py.
+-- The status changes as in negotiation/state.py.
 CREATE FUNCTION index_input(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     change text := e.payload #>> '{submission,kind}';
