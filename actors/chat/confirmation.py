@@ -13,8 +13,8 @@ from actors.dependencies import TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.profile.obstacles import may_cause_conflict
 from actors.profile.validity import stands_in
-from actors.rating.conflicts import may_cause_conflict
 from parley.chat import Answer, PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmSetAside, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry

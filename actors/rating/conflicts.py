@@ -8,6 +8,7 @@ from weakref import WeakValueDictionary
 
 from actors.matching.job import build_matcher
 from actors.profile.citations import cite_appointment, cite_entries
+from actors.profile.obstacles import is_strong_dislike, may_cause_conflict
 from actors.profile.validity import ExceptionIndex, get_category
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
@@ -18,24 +19,14 @@ from parley.options import Candidate
 from parley.profile.base import CheckContext
 from parley.profile.description import format_period
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.facts import Knowledge
-from parley.profile.tastes import Opinion, Preference
-from parley.profile.unread import Unread
-from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.schedule import load_zone
 
-_STRONG_DISLIKE = -0.8
 _MAX_SOFT_SCORE = 1.25  # of 5. Above it, a dislike only touches the candidate.
 _CACHED_ROOMS = 64
 
 type _Findings = dict[str, Literal["violated", "unknown", "soft"]]
-
-
-def may_cause_conflict(value: ProfileValue | Unread) -> bool:
-    """Return whether a value is a hard limit, a strong dislike, or knowledge about an option."""
-    return value.is_hard or isinstance(value, Knowledge) or _is_strong_dislike(value)
 
 
 def drop_plain_views(profile: Profile) -> Profile:
@@ -152,15 +143,6 @@ class ConflictChecker:
         return evaluation
 
 
-def _is_strong_dislike(value: ProfileValue | Unread) -> bool:
-    """Whether a value is a taste or an opinion of -0.8 or less, on a scale from -1 to 1."""
-    match value:
-        case Preference(score=strength) | Opinion(agreement=strength):
-            return strength <= _STRONG_DISLIKE
-        case _:
-            return False
-
-
 def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue, candidate: Candidate) -> _Findings:
     """Return by evidence ID what speaks against a candidate: broken limits, unknown ones and new strong dislikes."""
     rating = evaluation.get_rating(issue, candidate)
@@ -171,7 +153,7 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
             if check.status == "violated":
                 findings[check.evidence_id] = "violated"
     elif rating.score <= _MAX_SOFT_SCORE and not issue.has_avoidable_items:
-        dislikes = [entry for entry in profile.current if _is_strong_dislike(entry.value)]
+        dislikes = [entry for entry in profile.current if is_strong_dislike(entry.value)]
         news = {entry.id for entry in dislikes if entry.stated_at >= query.since}
         is_absence = query.against == "decision" and issue.decides_time and rating.score == 0
         findings = dict.fromkeys((id for id in rating.evidence if id in news or is_absence), "soft")

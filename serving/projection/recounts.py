@@ -15,7 +15,7 @@ from itertools import batched, filterfalse
 
 from actors.checking import may_need_unread
 from actors.directory import TwinHandle
-from actors.rating.conflicts import may_cause_conflict
+from actors.profile.obstacles import may_cause_conflict
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.events import PostgresJournal
