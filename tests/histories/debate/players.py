@@ -166,7 +166,7 @@ class MediatorModel:
 
     Attributes:
         read: The words in its prompts, and whether each prompt was for open questions.
-        informants: For each word that it wrote, whose confidences it had before it.
+        informants: For each word that it wrote, whose confidences it had before it each time.
         has_failed: The last answer that it gave was unusable.
     """
 
@@ -193,8 +193,9 @@ class MediatorModel:
         else:
             data = json.loads(prompt)
             answer = self._move(data, self.intents.pop(0) if self.intents else Intent())
+            informants = set(map(str.lower, data.get("in_confidence", ())))
             for word in find_words(str(answer)):
-                self.informants.setdefault(word, set(map(str.lower, data.get("in_confidence", ()))))
+                self.informants[word] = self.informants.get(word, informants) & informants
         await self.weather.call_llm()
         return json.dumps(answer)
 
