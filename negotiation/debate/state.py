@@ -19,7 +19,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.rooms.context_checks import find_broken_budget
 from parley.rooms.debate import Message, Source, Withdrawal
-from parley.rooms.proposals import Check, PrivateQuestion, Proposal, Verdict
+from parley.rooms.proposals import Breach, Check, PrivateQuestion, Proposal, Verdict
 from parley.rooms.submissions import (
     Agreed,
     BallotAccepted,
@@ -131,9 +131,11 @@ class Debate:
         for answer in self._limit_answers.values():
             if (answer.person, answer.proposal) != (verdict.person, proposal.resolution.id):
                 continue
-            settled = [breach for breach in (*verdict.vetoes, *verdict.doubts) if breach.evidence_id in answer.limits]
-            vetoes = [breach for breach in verdict.vetoes if breach not in settled]
-            doubts = [breach for breach in verdict.doubts if breach not in settled]
+            # A person's no stands even if their twin has checked again, and no longer cites the limit.
+            cited = {breach.evidence_id: breach for breach in (*verdict.vetoes, *verdict.doubts)}
+            settled = [cited.get(limit, Breach(evidence_id=limit)) for limit in answer.limits]
+            vetoes = [breach for breach in verdict.vetoes if breach.evidence_id not in answer.limits]
+            doubts = [breach for breach in verdict.doubts if breach.evidence_id not in answer.limits]
             verdict = verdict.replace(vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
         return verdict
 

@@ -95,6 +95,17 @@ async def test_no_room_gives_up_for_a_limit_that_has_ended():
     assert (await room.show()).winner == "We have pizza."
 
 
+async def test_a_persons_no_outlasts_their_twins_doubt():
+    room = await start(PIZZA, ana=Debater("ana", doubts=("pizza",)))
+    [question] = (await room.history()).list_open_questions()
+    await room.send(AnswerQuestion("ana", question.id, "No"))
+    room.twins["ana"].doubts = ()  # An LLM need not judge the same text in the same way twice.
+    await room.pause()
+    await room.send(CloseRequested())
+
+    assert (await room.show()).result.outcome == "all_vetoed"
+
+
 async def test_agree_lifts_no_veto():
     room = await start(PIZZA, FAILURE)
     room.twins["ana"].limits = ("pizza",)
