@@ -143,7 +143,7 @@ class DebateView:
 
         if self._history.waiting_for == "llm":
             return "The LLM is not available. The debate goes on when it is back."
-        if has_failed(debate):
+        if has_failed(debate) and debate.proposal is None:
             return _UNDECIDED["incomplete" if debate.outcome == "failed" else self._result.outcome]
         if debate.outcome == "awaits_text":
             return "A twin is still reading. The debate goes on when it has finished."
@@ -151,9 +151,10 @@ class DebateView:
             return "No proposal is ready yet."
         if self._proposal is None:
             return "There is a proposal, which those who take part can read."
-        if is_vetoed(debate):
-            return "This is not possible for somebody."
-        return _describe_pending(self._result)
+
+        failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
+        caveat = "This is not possible for somebody." if is_vetoed(debate) else _describe_pending(self._result)
+        return f"{caveat} {failure}".strip()
 
     def _describe_turnout(self) -> str:
         """Return how many have answered in person and, once the room has closed, for how many a twin stood in."""

@@ -106,6 +106,14 @@ async def test_a_persons_no_outlasts_their_twins_doubt():
     assert (await room.show()).result.outcome == "all_vetoed"
 
 
+async def test_a_failed_revision_hides_no_veto():
+    room = await start(PIZZA, FAILURE)
+    await room.send(Object("ana", "I cannot.", is_veto=True))
+    debate = await room.pause()
+
+    assert debate.notice == "This is not possible for somebody. The mediator could not revise the proposal."
+
+
 async def test_agree_lifts_no_veto():
     room = await start(PIZZA, FAILURE)
     room.twins["ana"].limits = ("pizza",)
