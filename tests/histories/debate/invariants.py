@@ -224,11 +224,11 @@ class Referee:
         assert read_text(resolution.headline, resolution.decision, resolution.facts) == text, "another text won"
         assert not group.is_vetoed(text), "adopted against a veto"
         people = group.list_seated()
-        if any(person.doubts(text) or person.has_missed_check for person in people):
+        if any(person.doubts(text) or not person.has_checked(text) for person in people):
             assert result.provisional, "firm despite a doubt or an absent twin"
             assert "Provisional" in state.record.count, "the record hides that it is provisional"
             self.seen.add("provisional")
-        elif not group.removed:
+        elif not (group.removed or self._has_missed_check()):
             assert not result.provisional, "provisional without a cause"
 
         answered = sum(person.find_response(text) in ("agreed", "objected") for person in people)

@@ -85,6 +85,10 @@ class Person:
     def get_check(self, text: Text) -> Checked:
         return self.checks.get(text, [Checked(None, frozenset())])[-1]
 
+    def has_checked(self, text: Text) -> bool:
+        """Whether their twin has checked a text with the limits that they have now."""
+        return text in self.checks and self.get_check(text).limits == self.limits
+
     def find_response(self, text: Text | None) -> str:
         """An agreement or an objection is about the text that was shown. Leaving it to the twin is about any."""
         if self.answer and (self.answer.kind == "delegated" or self.answer.text == text):
