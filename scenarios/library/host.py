@@ -168,6 +168,7 @@ class VolatileRoomHost:
         """Return the room's configuration. Unless it is a plan, its question is read into issues and options."""
         settings = self._settings
         people = [twin.person for twin in self._twins.values()]
+        llm_s = settings.model.timeout_s if settings.llm else 0  # Only a server's rooms time that wait by itself.
         environment = RoomEnvironment(
             room=self._id,
             names={person.uid: person.name for person in people},
@@ -175,7 +176,7 @@ class VolatileRoomHost:
             timezone=mode(person.timezone for person in people),
             context=[context] if context else [],
             description=context,
-            answer_s=settings.room.answer_s,
+            answer_s=settings.room.answer_s + llm_s,
             deadline_s=LLM_DEADLINE_S,
             model=settings.llm.name if settings.llm else None,
         )

@@ -116,3 +116,11 @@ def test_a_plan_is_revised_and_put_to_the_people(twins: list[Twin]):
     for twin in twins:
         room.agree(twin)
     assert (room.is_open, room.decision.winner) == (False, "Friday")
+
+
+def test_a_twin_has_time_to_wait_for_the_llm(llm: ScriptedLlm, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setenv("PARLEY_ROOM__ANSWER_S", "0.000001")
+    llm.play(Scenario(moves=[Move("Pizza")]))
+    decision = decide(QUESTION, [Twin("Ana", "I love pizza.")])
+
+    assert decision.verdicts["Ana"].rating == 5
