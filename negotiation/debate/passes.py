@@ -313,7 +313,11 @@ class Pass:
         assert plan is not None, "A plan's room opens together with its text."
         proposal = debate.proposal
         if proposal is None or (proposal.resolution.headline, proposal.resolution.decision) != (plan.title, plan.text):
-            facts = await self.mediator.read_facts(debate.config.proposal, plan.text, self.journal.clock.now())
+            try:
+                facts = await self.mediator.read_facts(debate.config.proposal, plan.text, self.journal.clock.now())
+            except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
+                await self.journal.write(ProposalMade(proposal=None))
+                raise
             proposal = Proposal(resolution=Resolution(headline=plan.title, decision=plan.text, facts=facts).identify())
 
         present = self.twins.list_present(debate.config.veto_holders)

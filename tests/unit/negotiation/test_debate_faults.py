@@ -26,6 +26,7 @@ from parley.rooms.submissions import (
     CloseRequested,
     GuestsAdmitted,
     Joined,
+    PlanSubmitted,
     ProfileChanged,
     Removed,
     RoomCancelled,
@@ -112,6 +113,17 @@ async def test_a_failed_revision_hides_no_veto():
     debate = await room.pause()
 
     assert debate.notice == "This is not possible for somebody. The mediator could not revise the proposal."
+
+
+async def test_a_replaced_plan_is_not_adopted_if_the_new_one_cannot_be_read():
+    room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
+    await room.open_plan("Friday", "- satay")
+    with patch.object(room.mediator, "read_facts", side_effect=FAILURE):
+        await room.send(PlanSubmitted(title="Friday", text="- soup"))
+        await room.send(CloseRequested())
+
+    state = await room.show()
+    assert (state.status, state.winner) == ("closed", None)
 
 
 async def test_agree_lifts_no_veto():
