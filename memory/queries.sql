@@ -276,10 +276,6 @@ FROM unnest(%(stream)s::text[], %(subject)s::text[]) WITH ORDINALITY AS call (ad
      LATERAL (SELECT * FROM event WHERE subject_of(stream, kind, payload) = address || ' ' || subject OFFSET 0) e
 ORDER BY n, e.version;
 
--- name: answers_in_room
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE stream || ' ' || (payload #>> '{decision,answer,room}') = %(stream)s || ' ' || %(room)s AND kind = 'choice_made';
-
 -- name: last_input
 SELECT greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
                 (SELECT max(occurred_at) FROM event WHERE stream = 'twin/' || %(person)s AND kind IN ('choice_made', 'words_posted')));

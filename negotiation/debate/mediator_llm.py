@@ -56,8 +56,8 @@ class WrittenMeeting(Value):
     """Hours that members must attend."""
 
     label: str
-    start: datetime = Field(description="Local time, as 2027-06-12T14:00")
-    end: datetime
+    start: str = Field(description="Local time, as 2027-06-12T14:00")
+    end: str
     repeats: str = Field(default="", description="For a series, its RRULE. The times are those of its first meeting")
     members: tuple[str, ...] = ()
 
@@ -276,7 +276,7 @@ def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) ->
     zone = ZoneInfo(question.timezone)
     meetings = []
     for item in written.meetings:
-        start, end = (time if time.tzinfo else time.replace(tzinfo=zone) for time in (item.start, item.end))
+        start, end = _parse_time(item.start, zone), _parse_time(item.end, zone)
         if end <= max(start, now):
             raise ValueError(f"{item.label!r} needs an `end` that is after its `start`, and not past")
         people = _find_people(question, item.members)
@@ -298,6 +298,12 @@ def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) ->
     facts = Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=written.dishes, tasks=tuple(tasks))
     facts.to_question(question)  # It raises ValueError now for what could not be checked or booked later.
     return facts
+
+
+def _parse_time(text: str, zone: ZoneInfo) -> datetime:
+    """Read an ISO time, which is local unless it has an offset. JSON Schema's `date-time` would demand one."""
+    time = datetime.fromisoformat(text)
+    return time if time.tzinfo else time.replace(tzinfo=zone)
 
 
 async def check_ability(model: ChatModel) -> list[str]:

@@ -10,7 +10,7 @@ from parley.settings import REPOSITORY
 
 def list_current(kind: str, sql: str) -> set[str]:
     """Return the names of the objects of this kind that a script creates, and does not drop afterwards."""
-    statement = rf"^\s*(CREATE|DROP) (?:OR REPLACE )?(?:CONSTRAINT )?{kind} (?:IF EXISTS )?(\w+)"
+    statement = rf"^\s*(CREATE|DROP) (?:OR REPLACE )?(?:CONSTRAINT )?{kind} (?:IF EXISTS )?(?!pg_temp\.)(\w+)\b"
     last_verbs = {name: verb for verb, name in re.findall(statement, sql, re.IGNORECASE | re.MULTILINE)}
     return {name for name, verb in last_verbs.items() if verb.upper() == "CREATE"}
 

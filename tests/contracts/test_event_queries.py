@@ -32,7 +32,18 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
     exported = [x for uid in ("ana", "ben") for x in (await postgres.run(partial(export_shared_events, uid)))[0]]
 
     kinds = {stored.event.kind for stored in exported if stored.stream == stream}
-    assert kinds == {"days", "position", "ballot", "absence", "reply", "submission", "action"}
+    assert kinds == {
+        "days",
+        "position",
+        "ballot",
+        "absence",
+        "reply",
+        "submission",
+        "action",
+        "note_extended",
+        "verdict",
+        "person_asked",
+    }
 
 
 async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, postgres: Postgres) -> None:

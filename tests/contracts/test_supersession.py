@@ -123,9 +123,10 @@ async def test_a_briefing_has_the_notes_and_the_decisions_of_other_rooms(team: T
     await team.decide(PORTO)
 
     config = team.rooms[1].config
-    assert await team.context.load_briefing(config) == ProjectBriefing(
-        notes=("A week away.", "No flights."), decisions={first: f"{CITY} Decided: Lisbon"}
-    )
+    briefing = await team.context.load_briefing(config)
+    assert briefing.notes == ("A week away.", "No flights.")
+    assert briefing.decisions == {first: f"{CITY} Decided: Lisbon"}
+    assert first in briefing.sources
     with_guests = config.replace(proposal=config.proposal.replace(admits_guests=True))
     assert await team.context.load_briefing(with_guests) == ProjectBriefing()
 

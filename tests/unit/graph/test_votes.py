@@ -6,14 +6,14 @@ import pytest
 
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
-from negotiation.poll.tally import build_blank_result
+from negotiation.shared.ending import build_blank_tally
 from negotiation.shared.state import RoomHistory
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import StoredEvent, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
 from parley.rooms.ballots import CountedBallot, Rating, Veto
-from parley.rooms.results import Pool
+from parley.rooms.results import Pool, Result
 from tests.fakes.room_people import issue, make_config, make_room_stream
 
 CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "sea", "b")]})
@@ -101,7 +101,7 @@ def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
 
 
 def test_opening_and_result_set_proposal_status() -> None:
-    result = build_blank_result(RoomHistory(ROOM), "decided").replace(winner=SEA)
+    result = Result(outcome="decided", winner=SEA, tally=build_blank_tally(RoomHistory(ROOM)))
     closing = ResultReached(result=result, closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")

@@ -90,7 +90,7 @@ async def test_twins_refuse_only_what_their_people_hate(verb: str, has_winner: b
 )
 async def test_time_passes_while_the_room_is_open(issues: list[dict[str, Any]], ballot: str, result: str) -> None:
     counted_at = datetime(2026, 9, 16, 10, 30, tzinfo=UTC)
-    poll = await Poll.open(*issues, size=2, closes_at=counted_at + timedelta(hours=1))
+    poll = await Poll.open(*issues, size=2, expected=3, closes_at=counted_at + timedelta(hours=1))
     assert (await poll.vote(f"{ballot} {ballot}")).winner
     poll.group.world.clock.advance(counted_at - poll.group.world.clock.now())
     assert result in name_result(await poll.group.submit(poll.room, CloseRequested(), reopen=False))

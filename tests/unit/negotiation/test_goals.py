@@ -185,7 +185,7 @@ async def ask_with_model(group: Group, model: Any) -> RoomState:
     world = group.world
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins = {uid: await world.twin(uid) for uid in group.twins}
-    request = RoomRequest(project=PROJECT, question=DINNER, participants=tuple(group.twins))
+    request = RoomRequest(project=PROJECT, question=DINNER, participants=tuple(group.twins), mode="poll")
     environment = RoomEnvironment(room="r", names=world.names, asked_at=world.clock.now(), model="scripted")
     parsed = await build_parser(model).parse(make_parse_request(request, environment))
     journal = RoomJournal("r", world.journal, world.leases, world.clock, "test")

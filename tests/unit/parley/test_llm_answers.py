@@ -8,7 +8,6 @@ from unittest.mock import AsyncMock
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from negotiation.mediator_llm import MEDIATE
 
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
@@ -17,6 +16,7 @@ from actors.checking import CHECK_PROPOSAL
 from actors.matching.job import MATCH
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
+from negotiation.debate.mediator_llm import PROPOSE
 from negotiation.shared.parsing.job import PARSE
 from negotiation.shared.parsing.llm import QuestionOutput
 from parley.errors import LlmUnusable
@@ -56,7 +56,7 @@ async def check_tools(model: ChatModel) -> list[str]:
     return [] if Look(candidate=2) in [call.arguments for call in reply.calls] else ["did not look"]
 
 
-TESTS = {job.name: job.test for job in (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, MEDIATE)} | {
+TESTS = {job.name: job.test for job in (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, PROPOSE)} | {
     "tools": check_tools
 }
 REQUESTS = {"extract": 1, "match": 1, "parse": 2, "check": 1, "answer": 4, "debate": 1, "tools": 1}
@@ -138,8 +138,7 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("parse", "has no step-free", "lacks", "word for word"),
         ("parse", "2026-03-06", "Friday", "first_day"),
         ("parse", "1.5", "-1", "hours"),
-        ("debate", '"message": 1', '"message": 9', "no message 9"),
-        ("debate", "will not agree to", "detest", "word for word"),
+        ("debate", '"picks": ["Museum"]', '"replaces": [9]', "no standing decision with the number 9"),
         ("tools", '"look"', '"shout"', "shout"),
         ("answer", "hold on to", "keep", "word for word"),
         ("answer", "[1, 2]", "[1, 9]", "[1, 9] is not"),
