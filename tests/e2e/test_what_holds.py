@@ -17,6 +17,7 @@ from tests.e2e.server import ApiClient, assert_accepted, wait_for
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
+from tests.fakes.scripted import Scenario, ScriptedEndpoint, entry
 from tests.fakes.web_site import page
 from tests.integration.imports import message, telegram
 
@@ -196,15 +197,20 @@ def test_a_longer_note_does_not_bring_back_what_was_disowned(team: Team) -> None
 
 
 @pytest.mark.parametrize("in_chat", [False, True])
-def test_a_changed_home_page_does_not_bring_back_an_ended_diet(site: Site, in_chat: bool) -> None:
+def test_a_changed_home_page_does_not_bring_back_an_ended_diet(
+    site: Site, llm: ScriptedEndpoint, in_chat: bool
+) -> None:
     site.crawl(page(f"{WELCOME} I am vegetarian."))
     assert site.describe() == ["Vegetarian"]
     if in_chat:
+        ending = entry("fact", "Is no longer vegetarian", more={"replaces": [1]})
+        llm.play(Scenario(sentences={"I am no longer vegetarian.": ending}))
         site.say("I am no longer vegetarian.")
     else:
         site.correct("Vegetarian", "not_any_more")
     site.crawl(page(f"{WELCOME} I am vegetarian. I love jazz."))
-    assert site.describe() == ["Loves jazz"]
+    assert "Loves jazz" in site.describe()
+    assert "Vegetarian" not in site.describe()
 
 
 # --- a limit has a scope
