@@ -57,7 +57,7 @@ class DebateView:
         """Return the proposal, how it stands, and the reader's own part."""
         debate = self._debate
         seated = self._question.participants
-        agreed = [person for person in seated if find_response(debate, person) == "agreed"]
+        agreed = sum(find_response(debate, person) == "agreed" for person in seated)
         is_planner = debate.config.is_plan and self._reader.insider
         return PublicDebate(
             proposal=self._publish(self._proposal) if self._proposal else None,
@@ -65,7 +65,7 @@ class DebateView:
             has_failed=has_failed(debate),
             is_under_review=debate.config.is_under_review,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
-            agreed=tuple(agreed) if self._reader.insider else (),
+            agreed=agreed if self._reader.insider else 0,
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
         )
 

@@ -1932,8 +1932,8 @@ class PublicDebate(Model):
     """It is a plan that has yet to be put to the people."""
     impossible: list[ImpossibleLine]
     """For the planner of a plan."""
-    agreed: list[str]
-    """Who has agreed to the proposal in person."""
+    agreed: int
+    """How many have agreed in person. Their names would show whose veto it is."""
     you: OwnAnswer | None
     """Null unless you take part."""
 
@@ -2350,8 +2350,8 @@ class RoomReport(Model):
     closes_at: datetime | None
     proposal: ShownProposal | None
     """That of a debate or a plan."""
-    agreed: list[str]
-    """The IDs of those who have agreed to it in person."""
+    agreed: int
+    """How many have agreed to it in person."""
     objections: list[ReportedMessage]
     """What was said in reply to it."""
     impossible: list[ImpossibleLine]

@@ -61,5 +61,5 @@ class PublicDebate(Public):
     has_failed: bool = Field(description="No proposal came about. The organiser can try again, or hold a poll.")
     is_under_review: bool = Field(description="It is a plan that has yet to be put to the people.")
     impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner of a plan.")
-    agreed: tuple[str, ...] = Field(description="Who has agreed to the proposal in person.")
+    agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")
     you: OwnAnswer | None = Field(description="Null unless you take part.")

@@ -50,7 +50,7 @@ def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -
     Both `votes` and `room` must have been read as that person.
     """
     if room.debate:
-        has_agreed = person.id in room.debate.agreed
+        has_agreed = room.debate.you is not None and room.debate.you.response == "agreed"
         if sorted(vote.cast_by or "" for vote in votes) != (["person", "twin"] if has_agreed else ["twin"]):
             yield f"The graph does not have the verdict of {person.name}'s twin and their own answer, once each."
         return

@@ -87,7 +87,7 @@ class RoomReport(Public):
     closes_at: datetime | None = None
 
     proposal: ShownProposal | None = Field(default=None, description="That of a debate or a plan.")
-    agreed: tuple[str, ...] = Field(default=(), description="The IDs of those who have agreed to it in person.")
+    agreed: int = Field(default=0, description="How many have agreed to it in person.")
     objections: tuple[ReportedMessage, ...] = Field(default=(), description="What was said in reply to it.")
     impossible: tuple[ImpossibleLine, ...] = Field(default=(), description="The lines of a plan that break a limit.")
     is_under_review: bool = Field(default=False, description="It is a plan that has yet to be put to the people.")

@@ -91,7 +91,7 @@ def test_a_newcomer_agrees_in_the_step_in_which_they_join(client: ApiClient, pro
         client.api.join_project(project, guest, token=token, agree="another")
     assert read(client, room, guest).you is None
     assert client.api.join_project(project, guest, token=token, agree=proposal.id).vote_counts
-    assert read(client, room).agreed == [guest]
+    assert read(client, room).agreed == 1
     assert client.api.preview_invitation(token=token, person=guest).rooms[0].progress == "answered"
 
 

@@ -239,7 +239,7 @@ def test_a_guest_agrees_to_the_proposal_and_their_twin_learns_it(choir: Choir) -
 
     first = gus.api.agree(room, uid, proposal=proposal)
     assert gus.api.agree(room, uid, proposal=proposal) == first
-    assert choir.read(room)["debate"]["agreed"] == [uid]
+    assert choir.read(room)["debate"]["agreed"] == 1
 
     for name in ("ana", "ben"):
         choir[name].api.agree(room, choir.uid(name), proposal=proposal)

@@ -178,7 +178,7 @@ async def test_a_debate_goes_on_with_a_new_pass(upgraded: Upgraded, name: str) -
     await room.room(*twins, mediator=mediator).run()
 
     state = await read_state(room)
-    assert (state.status, state.debate.proposal.headline, state.debate.agreed) == ("open", "A picnic", ())
+    assert (state.status, state.debate.proposal.headline, state.debate.agreed) == ("open", "A picnic", 0)
     assert {"I will bring towels.", "cara is for a picnic."} <= {said.text for said in state.conversation}
     assert len(mediator.briefings) == 1
 

@@ -9,7 +9,7 @@ import { actions, button, form, personBadge, quietButton, tag, toast } from "../
 import { findFirstStep } from "../privacy/choice.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { renderProposal } from "../room/proposal.js";
-import { AGREEMENT_IS_PUBLIC, renderObjectionFields, sendObjection } from "../room/response.js";
+import { AGREEMENT_IS_COUNTED, renderObjectionFields, sendObjection } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
 import { renderTitle } from "../room/title.js";
 import { renderWaiting } from "./waiting.js";
@@ -88,7 +88,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 function renderJoinForm(me, token, invitation) {
   const send = h("button.primary", "Join");
   const proposed = h(".stack", { role: "region", "aria-label": "Proposal" });
-  const terms = h("small", AGREEMENT_IS_PUBLIC);
+  const terms = h("small", AGREEMENT_IS_COUNTED);
   const objection = h(".stack");
   const startObjection = () => {
     fill(objection, renderObjectionFields(invitation.room)).querySelector("textarea").focus();

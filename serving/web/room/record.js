@@ -3,7 +3,6 @@
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { formatNames } from "../lib/people.js";
 import { renderUnabridgedMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep, renderReversal } from "./manage.js";
@@ -53,10 +52,10 @@ function nameProposal({ status, debate, result }) {
   return debate.proposal.version > 1 ? "Revised proposal" : "Proposal";
 }
 
-/** Who has answered a debate's proposal, and whether that may still change. @param {Room} state */
-function describeAnswers({ status, debate, record, next_pass_at, name }) {
+/** How many have agreed to a debate's proposal, and whether that may still change. @param {Room} state */
+function describeAnswers({ status, debate, record, next_pass_at }) {
   if (status !== "open") return record.count.replace(debate.notice, "").trim(); // The notice is shown above.
-  const agreed = debate.agreed.length > 0 && `Agreed so far: ${formatNames(debate.agreed.map(name))}.`;
+  const agreed = debate.agreed > 0 && `Agreed so far: ${debate.agreed}.`;
   const caution = next_pass_at && "The twins will take another look in a moment, so this may change.";
   return [agreed, caution].filter(Boolean).join(" ");
 }

@@ -8,7 +8,7 @@ import { renderDelegation } from "./ballot.js";
 import { renderChanges, renderTwinView } from "./proposal.js";
 
 export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
-export const AGREEMENT_IS_PUBLIC = "Everybody in the room sees who agrees.";
+export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
 const RECEIPTS = {
   agreed: "You have agreed.",
@@ -69,7 +69,7 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
       button("Agree", agree, { class: !twinView && "primary" }),
       button("Object", object, { class: Boolean(twinView) && "primary" }),
     ),
-    h(".actions.answer-terms", h("small", AGREEMENT_IS_PUBLIC), renderDelegation(id, uid, reload)),
+    h(".actions.answer-terms", h("small", AGREEMENT_IS_COUNTED), renderDelegation(id, uid, reload)),
   ];
 }
 

@@ -264,7 +264,7 @@ class Referee:
             self._check_stream(view)
         if state.debate and state.status == "open":
             agreed = {uid for uid in group.seated if group.people[uid].find_response(self.shown) == "agreed"}
-            assert set(state.debate.agreed) == agreed, "an agreement holds for another text"
+            assert state.debate.agreed == len(agreed), "an agreement holds for another text"
 
         for words, is_public in self._system.mediator.read:
             assert is_public or not words, "the mediator read what was withdrawn"

@@ -296,7 +296,7 @@ async def test_no_room_closes_on_a_check_that_is_older_than_a_limit():
 
     assert (await room.show()).status == "open"
     assert debate.proposal
-    assert (debate.proposal.headline, debate.agreed) == ("We have sushi.", ())
+    assert (debate.proposal.headline, debate.agreed) == ("We have sushi.", 0)
 
 
 async def test_a_new_appointment_costs_one_check_before_the_closing_and_no_pass():

@@ -101,8 +101,8 @@ async def test_an_objector_counts_against_a_later_version_until_they_answer_agai
 async def test_a_change_of_mind_counts_each_time():
     room = await start()
     for _ in range(2):
-        assert (await room.send(Agree("ana", ID))).agreed == ("ana",)
-        assert (await room.send(Object("ana", "No."))).agreed == ()
+        assert (await room.send(Agree("ana", ID))).agreed == 1
+        assert (await room.send(Object("ana", "No."))).agreed == 0
 
 
 async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
