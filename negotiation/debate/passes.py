@@ -14,7 +14,7 @@ from functools import partial
 from uuid import UUID
 
 from negotiation.debate.advice import compute_advice
-from negotiation.debate.count import find_response, list_own_vetoers
+from negotiation.debate.count import find_response, is_vetoed, list_own_vetoers
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
 from negotiation.debate.review import Review, ask_for_check, find_setback, review_move
 from negotiation.debate.schedule import awaits_answers, find_halfway, list_causers
@@ -107,6 +107,8 @@ class Pass:
             review = await self._propose()
             if review.setback and number:  # A revision that fails leaves the proposal that passed.
                 break
+            if review.setback and self._debate.proposal and not is_vetoed(self._debate):  # also that of an earlier pass
+                return "failed"
             known = {source for person in review.checks for source in self._debate.get_note(person)}
             await self._publish(review)
             if review.setback or review.proposal is None:

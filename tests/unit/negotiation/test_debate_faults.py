@@ -107,6 +107,16 @@ async def test_a_persons_no_outlasts_their_twins_doubt():
     assert (await room.show()).result.outcome == "all_vetoed"
 
 
+async def test_an_impossible_revision_leaves_the_proposal_that_people_have_agreed_to():
+    room = await start(PIZZA, SUSHI, SUSHI, ana=Debater("ana", limits=("sushi",)))
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    await room.send(Object("ben", "I would prefer sushi."))
+    debate = await room.pause()
+
+    assert (debate.proposal.headline, debate.agreed) == ("We have pizza.", 1)
+    assert debate.notice == "The mediator could not revise the proposal."
+
+
 async def test_a_failed_revision_hides_no_veto():
     room = await start(PIZZA, FAILURE)
     await room.send(Object("ana", "I cannot.", is_veto=True))
