@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from negotiation.shared.state import RoomHistory
 from parley.rooms.debate import MEDIATOR, Message
 from parley.rooms.public import OwnPart, PublicMessage, publish_message
-from parley.rooms.submissions import Agreed, Submission, Vote, is_signed
+from parley.rooms.submissions import Submission, Vote, is_signed
 
 
 @dataclass(frozen=True)
@@ -75,7 +75,7 @@ class VisibleRoom:
         For a vote, it must be their own, or they must see the votes cast by hand. For anything else, `is_signed`
         decides.
         """
-        if isinstance(submission, Vote | Agreed):
+        if isinstance(submission, Vote):
             return self.shows_votes or submission.person == self.reader.person
         return is_signed(submission)
 

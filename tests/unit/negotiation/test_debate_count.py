@@ -107,6 +107,7 @@ async def test_a_change_of_mind_counts_each_time():
 
 async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
     room = await start(Debater("ana"), Debater("ben"), Debater("cem"))
+    await room.send(Agree("cem", ID))
     await room.send(Object("ana", "I am broke this month.", is_private=True, is_veto=True))
     await room.pause()
 
@@ -114,6 +115,7 @@ async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
     view = await room.rooms.view("r1", Reader("ben", insider=True))
     assert "broke" not in view.build_state().model_dump_json()
     assert "ana" not in repr(view.list_frames())
+    assert "cem" not in repr(view.list_frames())  # Otherwise Ben could tell who is left.
     assert (await room.read("ben")).notice == "This is not possible for somebody."
     await room.send(CloseRequested())
     assert (await room.show()).winner is None
