@@ -201,9 +201,6 @@ class Pass:
         if review.setback is None:
             return review
 
-        # The entries that it broke may be new to the mediator.
-        extensions = [event for event in build_check_events(review.checks) if isinstance(event, NoteExtended)]
-        await self.journal.write(*extensions)
         briefing = await self._brief(failed=move.proposal)
         briefing = replace(briefing, setback=review.setback, may_ask_twins=False, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
@@ -216,7 +213,18 @@ class Pass:
         is_unchanged = move.proposal == debate.proposal and not move.to_people
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
             return Review(debate.proposal, (), debate.recall_checks(), None)
-        return await review_move(debate, self.twins, briefing, move)
+
+        review = await review_move(debate, self.twins, briefing, move)
+        if review.setback:
+            await self._learn_from_failure(move.proposal, review.checks)
+        return review
+
+    async def _learn_from_failure(self, failed: Proposal | None, checks: Mapping[str, Check]) -> None:
+        """Journal the entries that a text broke, and the verdicts if its resolution is the one that stands."""
+        standing = self._debate.proposal
+        is_standing = failed and standing and failed.resolution.id == standing.resolution.id
+        events = build_check_events(checks)
+        await self.journal.write(*(event for event in events if is_standing or isinstance(event, NoteExtended)))
 
     async def _brief(self, failed: Proposal | None = None) -> Briefing:
         """Gather all that the mediator may read, which is no confidence of somebody whose twin cannot check its text.
