@@ -57,6 +57,7 @@ class Referee:
         self.earlier = set[str]()
         self._outdated = set[str]()  # whose notes or checks may have lacked something since the last step
         self._status = "open"
+        self._shown_at_rest: Text | None = None  # `shown` also follows the readings in the middle of a round
         self._version = self._closings = 0
         self._caused = Counter[str]()  # the passes that nobody else can have caused
         self._may_have_caused = Counter[str]()
@@ -81,7 +82,7 @@ class Referee:
             assert not has_closed, "a closed room decided again by itself"
             assert not select_events(events, ProposalMade), "a closed room changed by itself"
 
-        if has_closed and self.shown is None:  # A mediator that has failed gets a last try.
+        if has_closed and None in (self._shown_at_rest, self.shown):  # A mediator that has failed gets a last try.
             self._inputs.append(_Input(None, 0, ""))
         self._count_passes(events)
         state = await self.check_readers()
@@ -99,6 +100,7 @@ class Referee:
             group.stays_open = False
             self._inputs = [each._replace(word="") for each in self._inputs]
         self._status, self._version, self._closings = history.status, history.version, len(history.closings)
+        self._shown_at_rest = self.shown
         self.may_reopen = self.must_close = False
         self._outdated = {uid for uid in group.seated if group.people[uid].is_outdated}
         self.earlier = set(group.people)
