@@ -217,7 +217,10 @@ class Referee:
         """Check that a room does not give up for a limit that has ended."""
         if self._history.current.result.outcome == "all_vetoed" and not self._has_missed_check():
             holders = [self._group.people[uid] for uid in self._group.seated]
-            is_barred = any(person.is_barred(text, person.limits) for person in holders for text in person.checks)
+            checked = [(person, text) for person in holders for text in person.checks]
+            is_barred = any(
+                person.is_barred(text, person.limits) or person.has_refused(text) for person, text in checked
+            )
             assert is_barred or self._group.removed, "closed on a check that is older than a limit"
 
     def _check_adoption(self, state: RoomState, result: Result, text: Text) -> None:

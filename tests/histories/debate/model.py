@@ -111,10 +111,13 @@ class Person:
         bearing = [limit for limit in limits if limit.dish == text.dish]
         return not all(self.is_possible.get((text, limit.word), not limit.is_certain) for limit in bearing)
 
+    def has_refused(self, text: Text) -> bool:
+        """Whether they have answered that a text is not possible. That outlasts the limit in question."""
+        return any(asked == text and not is_possible for (asked, _), is_possible in self.is_possible.items())
+
     def vetoes(self, text: Text) -> bool:
-        return self.answer == Answer("objected", text, is_veto=True) or self.is_barred(
-            text, self.get_check(text).limits
-        )
+        has_objected = self.answer == Answer("objected", text, is_veto=True)
+        return has_objected or self.has_refused(text) or self.is_barred(text, self.get_check(text).limits)
 
     def doubts(self, text: Text) -> bool:
         bearing = [limit for limit in self.get_check(text).limits if limit.dish == text.dish]
