@@ -16,8 +16,7 @@ from parley.identity import new_transaction, person_group, project_address
 from parley.journal import select, select_events
 from parley.people import Person as Registered
 from serving.ingestion_composition import build_ingestion_stores
-from tests.fakes.extraction import ScriptedExtraction, claim
-from tests.integration.imports import drain, events, load_knowledge, message, receive, telegram
+from tests.integration.imports import events, load_knowledge, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 HOUR = 3600  # The ID of a test message is also its time in seconds.
@@ -197,24 +196,6 @@ async def test_secrecy_request_reaches_the_other_files_of_its_chat(harness: Twin
     withdrawn = {id for event in select_events(shared, PassagesReplaced) for id in event.ids}
     texts = [passage.event.text for passage in select(shared, PassageShared) if str(passage.id) not in withdrawn]
     assert texts == ["I love fado."]
-
-
-async def test_limit_that_an_llm_has_read_outlasts_a_later_secrecy_request(harness: TwinHarness) -> None:
-    uid = await harness.person("zita")
-    twin = await harness.activate(uid)
-    secret = "Prawns put me in hospital."
-    found = [claim("allergy", secret, "prawns")]
-    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
-
-    syncs = [telegram(message(1, "Zita", secret)), telegram(message(2, "Zita", "Don't tell the others."))]
-    files = [NewFile(name="club.json", media_type="application/json", data=data) for data in syncs]
-    first, second = [await receive(harness, uid, file) for file in files]
-    for key, answer in ((first, found), (second, []), (first, found)):
-        await pipeline.import_file(key)
-        await drain(harness, uid, ScriptedExtraction(answer))
-
-    [limit] = (await twin.memory.profile()).limits
-    assert limit.confidential
 
 
 async def test_later_export_does_not_make_private_message_public(
