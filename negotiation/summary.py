@@ -47,6 +47,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         participants=config.proposal.participants,
         removed=config.removed,
         is_under_review=history.is_under_review,
+        has_debate=config.has_debate,
         lacks_proposal=config.has_debate and Debate(history).proposal is None,
         options=tuple(config.proposal.list_labels()[:_MAX_OPTIONS]),
         outcome=shown.outcome if shown else None,

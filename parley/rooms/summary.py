@@ -65,6 +65,7 @@ class Standing(Value):
     Attributes:
         version: It includes the submissions up to this stream version.
         is_under_review: It is a plan that notifies nobody yet.
+        has_debate: It is a debate, not a poll.
         lacks_proposal: It is a debate that has nothing to agree to.
         options: The labels of those that the organiser listed.
         winner: The label of the decision, or of the leading option if the organiser listed it.
@@ -86,6 +87,7 @@ class Standing(Value):
     participants: tuple[str, ...]
     removed: tuple[str, ...]
     is_under_review: bool = False
+    has_debate: bool = False
     lacks_proposal: bool = False
     options: tuple[str, ...]
 

@@ -78,7 +78,7 @@ async def describe_notification(
     if room is None:
         return None
     heading, text = _describe_room(notification, room, timezone)
-    if notification.kind in ("proposed", "question") and room.summary.status == "open":
+    if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
         history = RoomHistory(await read_listed_room(journal, room.stream))
         if history.opening and history.get_config().has_debate:
