@@ -182,13 +182,15 @@ class MediatorModel:
         if self.weather.is_llm_down:
             raise LlmUnavailable("The LLM is down.")
         prompt = messages[1].content
-        self.read.append((find_words(prompt) & self.group.withdrawn, False))
+        is_repair = len(messages) > 2
+        if not is_repair:  # A repair repeats a prompt that was sent before the withdrawal.
+            self.read.append((find_words(prompt) & self.group.withdrawn, False))
         if schema.__name__ == "OpenQuestions":
             self.read.append((find_words(prompt), True))
             answer = {"questions": [{"text": "What else?"}]}
         elif schema.__name__ == "WrittenFacts":
             answer = write_facts(next(text for text in self.group.texts if text.word in find_words(prompt)))
-        elif len(messages) > 2 and self.has_failed:  # It is asked for a repair.
+        elif is_repair and self.has_failed:
             answer = {}
         else:
             data = json.loads(prompt)
