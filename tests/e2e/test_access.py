@@ -52,7 +52,9 @@ def club(signed_in: SignedIn) -> dict[str, str]:
         ana.post_upload(ANA, {"diary.md": "I love liquorice.", "my-divorce.pdf": b"%PDF-1.4 torn"})
     )
     ana.wait_for_upload(upload["upload_id"])
-    return upload | signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], issues=DINNER)
+    opened = signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], issues=DINNER)
+    wait_for(lambda: ana.room(opened["room_id"])["status"] == "closed", "the room closes")
+    return upload | opened
 
 
 def test_token_overrides_the_asker_field(signed_in: SignedIn, club: dict[str, str]) -> None:

@@ -45,7 +45,7 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
     tab.press("Talk to Nadia")
     dialog = tab.page.get_by_role("dialog")
     tab.press("Send", dialog)
-    expect(dialog.get_by_role("log")).to_contain_text("pizza")
+    expect(dialog.get_by_role("log")).to_contain_text("Loves")
     tab.check_layout("sample-chat")
     tab.press("Close")
 
