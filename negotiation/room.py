@@ -16,7 +16,7 @@ from negotiation.poll.rounds import Poll
 from negotiation.shared.deadline import find_llm_time, is_closing
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
-from negotiation.shared.turns import Chat, Team
+from negotiation.shared.turns import Chat, ChatTeam
 from negotiation.summary import summarise_room
 from parley.errors import RequestError
 from parley.events.room import RoomSummarised
@@ -26,7 +26,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.results import Result
 
 
-def form_group_chat(people: Sequence[str]) -> Team:
+def form_group_chat(people: Sequence[str]) -> ChatTeam:
     """Return an AutoGen team for these people's twins. This is the `Chat` of a server."""
     from negotiation.shared.group_chat import GroupChat  # Only a process in which twins speak loads AutoGen.
 

@@ -22,7 +22,15 @@ from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.panel import Panel
-from negotiation.shared.turns import MAX_HEARD, MAX_SPEAKERS, Team, draw_heard, list_heard, list_speakers, run_together
+from negotiation.shared.turns import (
+    MAX_HEARD,
+    MAX_SPEAKERS,
+    ChatTeam,
+    draw_heard,
+    list_heard,
+    list_speakers,
+    run_together,
+)
 from parley.errors import LlmError, LlmUnavailable
 from parley.events.room import (
     MessageWritten,
@@ -71,7 +79,7 @@ class Pass:
 
     journal: RoomJournal
     twins: Panel
-    team: Team
+    team: ChatTeam
     mediator: Mediator
 
     @property

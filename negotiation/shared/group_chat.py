@@ -1,4 +1,4 @@
-"""A `Team` in AutoGen: the mediator posts, and then the twins' agents take their turns, all at once.
+"""A `ChatTeam` in AutoGen: the mediator posts, and then the twins' agents take their turns, all at once.
 
 An agent knows the conversation only through the messages that the team delivers to it. Notes, ballots, checks and
 private questions are confidential, so they are never posted.

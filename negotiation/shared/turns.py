@@ -18,19 +18,19 @@ type Turn = Callable[[Sequence[Message]], Coroutine[Any, Any, Sequence[Message]]
 """Takes the messages so far, and returns those to post."""
 
 
-class Team(Protocol):
+class ChatTeam(Protocol):
     """Delivers a room's public messages to its twins, and gives them their turns."""
 
     async def speak(self, posts: Sequence[Message], turns: Mapping[str, Turn]) -> None:
         """Post the mediator's messages, and then take the turns, which are by person ID, in parallel."""
 
 
-type Chat = Callable[[Sequence[str]], Team]
+type Chat = Callable[[Sequence[str]], ChatTeam]
 """Forms a team for the twins of the people with these IDs."""
 
 
 class PlainTeam:
-    """A `Team` without AutoGen, for simulations."""
+    """A `ChatTeam` without AutoGen, for simulations."""
 
     def __init__(self, people: Sequence[str]) -> None:
         self._people = people

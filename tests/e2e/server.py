@@ -262,11 +262,11 @@ class ApiClient:
         return self.http.get(f"/rooms/{room}/details").raise_for_status().json()
 
     def wait_for_result(self, room: str) -> dict[str, Any]:
-        """The room, once it has its result."""
+        """The room, once it has a result and has counted all that came meanwhile, such as a changed profile."""
 
         def poll() -> dict[str, Any] | None:
             state = self.room(room)
-            return state if state["result"] else None
+            return state if state["result"] and state["phase"] == "done" else None
 
         return wait_for(poll, f"room {room} comes to a result")
 

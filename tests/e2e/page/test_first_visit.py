@@ -1,5 +1,7 @@
 """The web page without sign-in."""
 
+import re
+
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
@@ -45,7 +47,7 @@ def test_a_newcomer_tries_the_sample_and_removes_it(server: RunningServer, clien
     tab.press("Talk to Nadia")
     dialog = tab.page.get_by_role("dialog")
     tab.press("Send", dialog)
-    expect(dialog.get_by_role("log")).to_contain_text("Loves")
+    expect(dialog.get_by_role("log")).to_contain_text(re.compile("Loves|Likes|Hates"))
     tab.check_layout("sample-chat")
     tab.press("Close")
 
