@@ -16,6 +16,7 @@ EXEMPT = {
         ("agree", "object_to_proposal", "request_pass", "follow_with_poll", "revise_plan", "put_plan_to_people"),
         _NEEDS_DEBATE,
     ),
+    "correct_note": _NEEDS_DEBATE,
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
     "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
@@ -126,7 +127,6 @@ def poll(team: Team) -> None:
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("list_releases: in a room", room=room)
     team.visit("release_in_room", id=room, source="told")
-    team.visit("correct_note", id=room, text="Anything quick will do.")
     team.visit("list_message_entries", id=room, message=comment["id"])
     team.visit("withdraw_room_message", id=room, message=comment["id"])
     unwanted = team.call("post_room_message", id=room, text="Buy my old bicycle!")
