@@ -18,11 +18,12 @@ COPY memory ./memory
 COPY graph ./graph
 COPY actors ./actors
 COPY negotiation ./negotiation
+COPY offline ./offline
 COPY ingestion ./ingestion
 COPY serving ./serving
 COPY scenarios ./scenarios
 RUN pip install --no-cache-dir --no-deps --no-build-isolation -e . \
- && python -m compileall -q parley memory graph actors negotiation ingestion serving scenarios serve_app.py \
+ && python -m compileall -q parley memory graph actors negotiation ingestion offline serving scenarios serve_app.py \
  && useradd --create-home parley \
  && install -d -o parley -g parley /var/lib/parley
 

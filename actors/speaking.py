@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from itertools import chain
 
-from actors.matching.offline import find_likes, rate_option, select_candidates
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import POSITION_PROMPT
 from actors.rating.checks import build_bare_request, list_match_options
 from actors.relevance import SHORTLIST, ask_with_fitting
 from actors.selection import EntrySelector
+from offline.matching.matcher import find_likes, rate_option, select_candidates
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting

@@ -30,8 +30,6 @@ from actors.chat.confirmation import (
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.job import TELL_OUTCOME
-from actors.chat.offline.generator import needs_search
-from actors.chat.offline.greetings import strip_greeting
 from actors.chat.portrait import count_messages
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
@@ -47,6 +45,8 @@ from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
+from offline.chat.generator import needs_search
+from offline.chat.greetings import strip_greeting
 from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError, LlmUnavailable, RetrievalError

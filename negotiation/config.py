@@ -14,7 +14,7 @@ from negotiation.shared.names import distinguish_names, quote_unsafe_name
 from negotiation.shared.parsing.budget import apply_budget
 from negotiation.shared.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 __all__ = ["Answer", "Decision", "Recommendation", "Room", "Twin", "decide"]
 
-_LIBRARY_PACKAGES = ("actors", "graph", "ingestion", "memory", "negotiation", "scenarios")
+_LIBRARY_PACKAGES = ("actors", "graph", "ingestion", "memory", "negotiation", "offline", "scenarios")
 
 if TYPE_CHECKING:
     from scenarios.library import Answer, Decision, Recommendation, Room, Twin, decide

@@ -12,10 +12,10 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events
 from ingestion.events.statements import build_statement_events, collect_sources
 from ingestion.events.upload import UploadContext
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.registry import parse_file
 from memory.encoders.tokenizer import WordPieceTokenizer
+from offline.extraction.extractor import OfflineExtractor
 from parley.events.imports import ChunkImported
 from parley.journal import NewEvent
 from parley.profile.extraction import Author, ExtractedStatement, SourceText

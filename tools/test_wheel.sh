@@ -27,7 +27,7 @@ echo "Installing them"
 for environment in server client; do "$uv" venv --quiet --python "$repository/.venv/bin/python" "$environment"; done
 "$uv" pip install --quiet --python server "$(echo ./parley-*.whl)[embedded]"
 "$uv" pip install --quiet --python client ./parley_client-*.whl
-(cd "$repository" && find actors graph ingestion memory negotiation parley scenarios serving -type f \
+(cd "$repository" && find actors graph ingestion memory negotiation offline parley scenarios serving -type f \
   ! -name '*.pyc' ! -name '.*') |
   while read -r file; do
     [ -f "server/lib/python3.12/site-packages/$file" ] || { echo "Missing from the wheel: $file" >&2; exit 1; }

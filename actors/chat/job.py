@@ -17,8 +17,8 @@ from actors.chat.interface import (
     discard_text,
 )
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm, tell_outcome
-from actors.chat.offline.commands import match_targets
-from actors.chat.offline.generator import OfflineAnswerGenerator
+from offline.chat.commands import match_targets
+from offline.chat.generator import OfflineAnswerGenerator
 from parley.chat import Receipt
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError

@@ -7,8 +7,6 @@ from datetime import datetime, time, timedelta
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, TextSink
-from actors.chat.offline.availability import describe_availability
-from actors.chat.offline.generator import DONT_KNOW, search_everything
 from actors.chat.portrait import describe_name, list_category, list_changes
 from actors.chat.workspace import (
     GUEST_TOOLS,
@@ -32,6 +30,8 @@ from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, introduce_author
 from graph.ontology import PREFERENCE_RELATIONS, Relation, twin
+from offline.chat.availability import describe_availability
+from offline.chat.generator import DONT_KNOW, search_everything
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
 from parley.identity import person_group

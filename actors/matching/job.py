@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from actors.matching.judgement import judge_options
 from actors.matching.limits import ScreenedOption
-from actors.matching.offline import OfflineMatcher
+from offline.matching.matcher import OfflineMatcher
 from parley.llm.job import Job
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel

@@ -5,10 +5,10 @@ from datetime import datetime, timedelta
 from itertools import groupby
 
 from actors.matching.context import build_messages, number_items, present_evidence, select_project_notes
-from actors.matching.offline import find_likes, select_candidates
 from actors.matching.prompts import Idea, Ideas
 from actors.rating.precedents import list_earlier_choices
 from actors.rating.prompts import PROPOSE_PROMPT
+from offline.matching.matcher import find_likes, select_candidates
 from parley.attributes import OptionAttributes
 from parley.issues import Issue
 from parley.issues.request import build_candidate

@@ -7,9 +7,9 @@ from ingestion.events.authorship import is_own_text
 from ingestion.events.chunking import find_page
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.offline.extractor import link_endings
 from ingestion.parsers.base import CalendarNote, ParsedDocument
 from memory.journal.file_queries import FileQueries
+from offline.extraction.extractor import link_endings
 from parley.events.imports import NoteRange
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ByteRange, overlap
 from ingestion.extraction.llm import IMPORT_THREAD, extract_batches
-from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from ingestion.extraction.spans import CharSpan
+from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
 from parley.errors import ServerError
 from parley.llm.job import Job
 from parley.ports import ChatModel

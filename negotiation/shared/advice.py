@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.job import build_parser
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.errors import RequestError
 from parley.issues import Issue
 from parley.ports import ChatModel

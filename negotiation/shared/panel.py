@@ -14,9 +14,9 @@ from pydantic import TypeAdapter
 
 from negotiation.shared.deadline import may_add_options
 from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.offline.completion import complete_proposal
 from negotiation.shared.turns import list_heard, run_together
 from negotiation.shared.validation import admit_ballot, uphold_vetoes
+from offline.questions.completion import complete_proposal
 from parley.context import (
     CitedBudget,
     ProjectBriefing,

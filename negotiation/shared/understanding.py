@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.shared.goals import describe_assumption
-from negotiation.shared.parsing.offline.times import only_mentions_past
+from offline.questions.times import only_mentions_past
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
 from parley.issues import Issue

@@ -27,7 +27,18 @@ from parley.system.processes import ServerFailed, make_private
 
 LOG_FILE = "parley.log"
 
-_OWN_PACKAGES = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
+_OWN_PACKAGES = (
+    "__main__",
+    "actors",
+    "graph",
+    "ingestion",
+    "memory",
+    "negotiation",
+    "offline",
+    "parley",
+    "scenarios",
+    "serving",
+)
 
 _SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room", "project")}
 _RESERVED_KEYS = frozenset(

@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Self, override
 
 from actors.chat.confirmation import USE_THE_FORM
-from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
 from actors.profile.link_review import EntryLink, list_links
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
 from negotiation.shared.names import quote_unsafe_name
+from offline.chat.generator import ABILITIES, ONLY_SEARCHED
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.identity import UID_PATTERN, derive_id, new_transaction

@@ -18,9 +18,9 @@ from negotiation.rooms import Rooms
 from negotiation.shared.audit import AuditedParticipant, AuditSource
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import Chat, PlainTeam
+from offline.questions.parser import parse_question
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast

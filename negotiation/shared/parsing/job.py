@@ -7,9 +7,9 @@ from typing import override
 from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.llm import request_issues
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
 from negotiation.shared.parsing.refusals import require_question
 from negotiation.shared.parsing.verification import restore_written_values
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import LlmError
 from parley.issues.yes_no import YesNoIssue
 from parley.llm.job import Job

@@ -9,7 +9,7 @@ from datetime import date
 from functools import partial
 
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.offline.times import find_written_date, list_meanings
+from offline.questions.times import find_written_date, list_meanings
 from parley.attributes import Price
 from parley.issues import Issue
 from parley.issues.base import SubjectIssue

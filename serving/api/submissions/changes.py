@@ -7,9 +7,9 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 from negotiation.reopening import Role
 from negotiation.shared.goals import apply_goal
 from negotiation.shared.parsing.given import MAX_ISSUES
-from negotiation.shared.parsing.offline.completion import complete_proposal
 from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.view import RoomView
+from offline.questions.completion import complete_proposal
 from parley.errors import RequestError
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest

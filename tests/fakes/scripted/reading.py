@@ -5,7 +5,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question as parse_offline
+from offline.questions.parser import parse_question as parse_offline
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.choice import SubsetIssue

@@ -13,7 +13,7 @@ from hypothesis.stateful import initialize, precondition, rule
 from negotiation.corrections import read_correction
 from negotiation.poll.ballots import build_ballot_form, build_ballot_paper
 from negotiation.shared.goals import apply_goal
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.issues.request import IssueRequest, OptionRequest

@@ -5,9 +5,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from ingestion.extraction.offline.sentences import read_sentence
-from ingestion.extraction.offline.values import ExtractionContext
+from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
+from offline.extraction.sentences import read_sentence
+from offline.extraction.values import ExtractionContext
 from parley.profile.extraction import Author, SourceText
 
 ANA = Author(uid="ana", name="Ana")

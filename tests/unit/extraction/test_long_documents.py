@@ -1,7 +1,7 @@
 """Reading some parts of a long document does not cost a reading of the whole for each."""
 
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.offline.extractor import find_plain_allergies
+from offline.extraction.extractor import find_plain_allergies
 from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction
 from tests.profiles import NOW

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
+from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import Statement

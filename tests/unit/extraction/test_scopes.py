@@ -7,7 +7,7 @@ import pytest
 
 from actors.profile.validity import resolve_entries
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.offline.extractor import OfflineExtractor
+from offline.extraction.extractor import OfflineExtractor
 from parley.errors import LlmUnusable
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, SourceText

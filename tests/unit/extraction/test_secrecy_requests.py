@@ -10,9 +10,9 @@ from ingestion.events.normalise import build_document_events
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.privacy import find_confidential_spans, opens_with_secrecy_request
 from ingestion.parsers.base import Item, ParsedDocument
+from offline.extraction.extractor import OfflineExtractor
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import Retracted

@@ -5,8 +5,8 @@ import pytest
 from ingestion.events.authorship import DocumentAuthorship, adapt_upload
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
-from ingestion.extraction.offline.extractor import find_plain_allergies
 from ingestion.parsers.base import ParsedDocument
+from offline.extraction.extractor import find_plain_allergies
 from tests.unit.ingestion.authorship import ASKS, UPLOAD, answer, decide, list_read, parse
 
 WORDS = "I am allergic to celery."

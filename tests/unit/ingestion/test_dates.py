@@ -11,11 +11,11 @@ from PIL import ExifTags, Image
 
 from actors.profile.citations import cite_entries
 from actors.profile.validity import resolve_entries
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.dating import date_document
 from ingestion.parsers.media import pictures
 from ingestion.parsers.office.parser import read_timestamps
 from ingestion.parsers.registry import parse_file
+from offline.extraction.extractor import OfflineExtractor
 from parley.profile.extraction import Extraction, SourceText
 from tests.unit.ingestion.uploads import ANA, REPORTED, read_reply
 from tests.unit.parsers.builders import NOW, make_parse_options

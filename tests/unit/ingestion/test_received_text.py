@@ -8,7 +8,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.offline.extractor import OfflineExtractor
+from offline.extraction.extractor import OfflineExtractor
 from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.unit.parsers.builders import NOW, four_letter_pieces

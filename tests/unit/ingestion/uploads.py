@@ -5,9 +5,9 @@ from pathlib import Path
 from ingestion.events.items import DocumentItems
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import ParsedDocument
 from ingestion.parsers.registry import parse_file
+from offline.extraction.extractor import OfflineExtractor
 from parley.profile.extraction import Author, SourceText
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 

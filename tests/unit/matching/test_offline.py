@@ -8,9 +8,9 @@ from typing import override
 import pytest
 
 from actors.matching import similarity
-from actors.matching.offline import OfflineMatcher
 from actors.matching.similarity import SimilarityService
 from actors.rating.suggestions import suggest_offline
+from offline.matching.matcher import OfflineMatcher
 from parley.issues.choice import ChoiceIssue
 from parley.profile.food import Allergy
 from parley.profile.tastes import Opinion, Preference

@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.config import parse_correction
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
+from offline.questions.parser import OfflineQuestionParser
 from parley.issues.request import IssueRequest
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, read_record
 

@@ -6,8 +6,8 @@ import pytest
 from pydantic import ValidationError
 
 from negotiation.shared.candidates import fill_issues
-from negotiation.shared.parsing.offline.completion import complete_proposal
 from negotiation.shared.understanding import describe_understanding
+from offline.questions.completion import complete_proposal
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.issues.request import IssueRequest, OptionRequest

@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from tests.unit.parsers.builders import NOW
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from negotiation.corrections import read_correction
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import IssuesReviewed

@@ -9,8 +9,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.offline.outline import name_topic
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser, parse_question
+from offline.questions.outline import name_topic
+from offline.questions.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
 from parley.issues import Issue

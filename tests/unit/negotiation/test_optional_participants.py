@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.llm import request_issues
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.errors import LlmError, RequestError
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.errors import RequestError
 from parley.issues import IssueKind
 from parley.issues.request import IssueRequest, OptionRequest

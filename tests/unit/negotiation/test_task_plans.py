@@ -10,9 +10,9 @@ from negotiation.config import RoomRequest, build_room_config, make_parse_reques
 from negotiation.records import format_markdown
 from negotiation.shared.opinions import Opinions
 from negotiation.shared.parsing.llm import request_issues
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
 from negotiation.shared.tasks.planning import plan_tasks
 from negotiation.shared.tasks.program import Program, Solution
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest
 from parley.options import make_option

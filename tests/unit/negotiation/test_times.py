@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.rooms.question import AWAKE, list_outside
 from tests.unit.negotiation.scripted_parsing import choice, parse
 

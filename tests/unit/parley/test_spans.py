@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers

@@ -8,11 +8,11 @@ from datetime import timedelta
 from typing import Any
 
 from actors.matching.job import build_matcher
-from actors.matching.offline import OfflineMatcher
 from actors.profile.forms import Form
 from actors.profile.value_summary import build_summary
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
+from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.profile.entries import Statement

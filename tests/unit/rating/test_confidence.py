@@ -4,10 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from actors.matching.offline import OfflineMatcher
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator
 from actors.rating.precedents import apply_same_decisions
+from offline.matching.matcher import OfflineMatcher
 from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.estimates import NOTHING_KNOWN, Estimate, add_up, cite

@@ -4,7 +4,7 @@ import pytest
 
 from negotiation.corrections import read_correction
 from negotiation.poll.ballots import fill_ballot
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser
+from offline.questions.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.shared.parsing.offline.parser import OfflineQuestionParser, parse_question
+from offline.questions.parser import OfflineQuestionParser, parse_question
 from parley.settings import Settings
 from serving.readings import ReusingParser
 from tests.fakes.room_people import OPENED_AT

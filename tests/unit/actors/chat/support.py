@@ -7,7 +7,7 @@ from typing import Any
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.prompts import OUTCOME_PROMPT
-from ingestion.extraction.offline.extractor import OfflineExtractor
+from offline.extraction.extractor import OfflineExtractor
 from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile

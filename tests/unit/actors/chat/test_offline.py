@@ -7,10 +7,10 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
-from actors.chat.offline.choices import find_options
-from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
-from actors.chat.offline.greetings import HELP
-from actors.chat.offline.passages import SEARCH_LABEL
+from offline.chat.choices import find_options
+from offline.chat.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
+from offline.chat.greetings import HELP
+from offline.chat.passages import SEARCH_LABEL
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextLimit

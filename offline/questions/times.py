@@ -13,7 +13,7 @@ from dateutil.tz import datetime_exists
 from negotiation.shared.parsing.given import MAX_DURATION
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.issues import Hours, TimeWindow, When
-from negotiation.shared.parsing.offline.lists import ListItem, remove, search, split
+from offline.questions.lists import ListItem, remove, search, split
 from parley.options import Candidate
 from parley.schedule import DEFAULT_MINUTES, Interval, Recurrence, start_series, to_time
 from parley.text.durations import parse_minutes, remove_durations

@@ -6,7 +6,8 @@ The caller decides whether the author is the omitted subject.
 import re
 from collections.abc import Sequence
 
-from ingestion.extraction.offline.clauses import (
+from ingestion.speakers.labels import is_about_others, is_person_name
+from offline.extraction.clauses import (
     Clause,
     has_preposition,
     is_known_thing,
@@ -14,9 +15,8 @@ from ingestion.extraction.offline.clauses import (
     put_in_first_person,
     split_items,
 )
-from ingestion.extraction.offline.predicates import DISLIKE, FREE, LIKE, TOLERATE, read_clause
-from ingestion.extraction.offline.values import ExtractionContext, Finding, Reader, names_own_limit, read_limits
-from ingestion.speakers.labels import is_about_others, is_person_name
+from offline.extraction.predicates import DISLIKE, FREE, LIKE, TOLERATE, read_clause
+from offline.extraction.values import ExtractionContext, Finding, Reader, names_own_limit, read_limits
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextLimit
 from parley.profile.food import Allergy, Diet

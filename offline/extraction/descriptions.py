@@ -3,10 +3,10 @@
 import re
 
 from ingestion.extraction.attribution import refers_to_author
-from ingestion.extraction.offline.clauses import put_in_first_person, split_clauses
-from ingestion.extraction.offline.remarks import changes_subject
-from ingestion.extraction.offline.segments import LayoutSegment
-from ingestion.extraction.offline.values import Reading
+from offline.extraction.clauses import put_in_first_person, split_clauses
+from offline.extraction.remarks import changes_subject
+from offline.extraction.segments import LayoutSegment
+from offline.extraction.values import Reading
 from parley.profile.extraction import Author, SourceText
 
 _GENERAL_TITLE = re.compile(

@@ -4,9 +4,9 @@ Most remarks do nothing: "I'm vegan, it's been years". Only their form and their
 negate a statement, narrow it or make it somebody else's.
 """
 
-from ingestion.extraction.offline.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIONS, Clause, make_word_set
-from ingestion.extraction.offline.values import SEVERITIES, ExtractionContext, Finding
 from ingestion.speakers.labels import is_about_others, is_person_name
+from offline.extraction.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIONS, Clause, make_word_set
+from offline.extraction.values import SEVERITIES, ExtractionContext, Finding
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion
 from parley.profile.time import Availability

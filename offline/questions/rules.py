@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from negotiation.shared.parsing.interface import Budget, ParseRequest
-from negotiation.shared.parsing.offline.lists import remove, search, split
+from offline.questions.lists import remove, search, split
 from parley.attributes import RoomRules
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.numerals import parse_count

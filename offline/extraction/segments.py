@@ -7,9 +7,11 @@ from typing import NamedTuple
 
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
 from ingestion.extraction.fields import FormField, find_field, is_field
-from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in
-from ingestion.extraction.offline.sentences import read_sentence
-from ingestion.extraction.offline.values import (
+from ingestion.extraction.spans import blank_spans, flatten
+from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
+from offline.extraction.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in
+from offline.extraction.sentences import read_sentence
+from offline.extraction.values import (
     SEVERITIES,
     ExtractionContext,
     Finding,
@@ -23,8 +25,6 @@ from ingestion.extraction.offline.values import (
     read_excluded_foods,
     read_limits,
 )
-from ingestion.extraction.spans import blank_spans, flatten
-from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
 from parley.profile.extraction import Author, SourceText
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
 from parley.text.words import split_words

@@ -10,9 +10,9 @@ from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.offline.clauses import has_preposition, is_known_thing, make_word_set, split_items
 from ingestion.extraction.privacy import is_private
 from ingestion.speakers.labels import is_about_others, is_person_name
+from offline.extraction.clauses import has_preposition, is_known_thing, make_word_set, split_items
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextLimit

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Callable, Iterator
 
-from ingestion.extraction.offline.clauses import Clause, make_clause, make_word_set, split_items
-from ingestion.extraction.offline.values import ExtractionContext, Finding
+from offline.extraction.clauses import Clause, make_clause, make_word_set, split_items
+from offline.extraction.values import ExtractionContext, Finding
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability

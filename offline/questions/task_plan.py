@@ -6,9 +6,9 @@ from typing import NamedTuple
 from negotiation.shared.parsing.given import make_period
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.issues import make_candidate, make_task
-from negotiation.shared.parsing.offline.lists import ListItem, parse_item, split, split_items
-from negotiation.shared.parsing.offline.outline import build_outline
-from negotiation.shared.parsing.offline.times import find_window
+from offline.questions.lists import ListItem, parse_item, split, split_items
+from offline.questions.outline import build_outline
+from offline.questions.times import find_window
 from parley.attributes import OptionAttributes
 from parley.issues.assignment import AssignmentIssue
 from parley.schedule import Period

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from negotiation.shared.parsing.given import merge_candidate
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.issues import make_candidate
-from negotiation.shared.parsing.offline.parser import parse_question
+from offline.questions.parser import parse_question
 from parley.attributes import OptionAttributes
 from parley.identity import fit_title
 from parley.issues import Issue, IssueKind

@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from ingestion.extraction.offline import remarks
-from ingestion.extraction.offline.clauses import CAUSES, CONTRASTS, Clause, has_preposition, split_clauses
-from ingestion.extraction.offline.predicates import is_lead_in, read_clause
-from ingestion.extraction.offline.short_forms import (
+from offline.extraction import remarks
+from offline.extraction.clauses import CAUSES, CONTRASTS, Clause, has_preposition, split_clauses
+from offline.extraction.predicates import is_lead_in, read_clause
+from offline.extraction.short_forms import (
     read_ceiling,
     read_change_of_taste,
     read_continuation,
@@ -19,7 +19,7 @@ from ingestion.extraction.offline.short_forms import (
     read_trait,
     read_verdict,
 )
-from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading, names_own_limit
+from offline.extraction.values import ExtractionContext, Finding, Reading, names_own_limit
 from parley.commands import parse_command
 from parley.profile.food import Allergy, Diet
 from parley.profile.scope import Scope

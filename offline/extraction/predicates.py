@@ -11,7 +11,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from ingestion.extraction.offline.clauses import (
+from ingestion.extraction.privacy import requests_secrecy
+from offline.extraction.clauses import (
     AUXILIARIES,
     PREPOSITIONS,
     PRONOUNS,
@@ -20,8 +21,8 @@ from ingestion.extraction.offline.clauses import (
     split_clauses,
     split_items,
 )
-from ingestion.extraction.offline.scopes import read_scoped_limits
-from ingestion.extraction.offline.values import (
+from offline.extraction.scopes import read_scoped_limits
+from offline.extraction.values import (
     MAX_PHRASE_CHARS,
     SEVERITIES,
     ExtractionContext,
@@ -46,7 +47,6 @@ from ingestion.extraction.offline.values import (
     read_times,
     read_wishes,
 )
-from ingestion.extraction.privacy import requests_secrecy
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Diet

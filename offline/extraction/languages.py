@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from ingestion.extraction.offline.clauses import AUXILIARIES, make_word_set, tokenize
-from ingestion.extraction.offline.values import ExtractionContext, Finding, join_readings, read_conditions
+from offline.extraction.clauses import AUXILIARIES, make_word_set, tokenize
+from offline.extraction.values import ExtractionContext, Finding, join_readings, read_conditions
 from parley.profile.food import Allergy, Diet
 from parley.text.foods import (
     ALLERGIC,

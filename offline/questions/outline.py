@@ -6,8 +6,8 @@ from datetime import date
 from itertools import groupby
 from typing import Literal
 
-from negotiation.shared.parsing.offline.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
-from negotiation.shared.parsing.offline.times import is_qualifier, is_time, read_time, share_month
+from offline.questions.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
+from offline.questions.times import is_qualifier, is_time, read_time, share_month
 from parley.text.locale import MONTH, WEEKDAY
 from parley.text.numerals import parse_count
 from parley.text.prices import parse_prices

@@ -16,7 +16,7 @@ from negotiation.shared.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
-from negotiation.shared.parsing.offline.lists import (
+from offline.questions.lists import (
     OR,
     ListItem,
     has_alternatives,
@@ -27,7 +27,7 @@ from negotiation.shared.parsing.offline.lists import (
     split_items,
     split_sentences,
 )
-from negotiation.shared.parsing.offline.outline import (
+from offline.questions.outline import (
     UNNAMED,
     IssueOutline,
     QuestionOutline,
@@ -35,9 +35,9 @@ from negotiation.shared.parsing.offline.outline import (
     build_outline,
     name_topic,
 )
-from negotiation.shared.parsing.offline.rules import RuleReader
-from negotiation.shared.parsing.offline.task_plan import read_period, read_task_plan
-from negotiation.shared.parsing.offline.times import (
+from offline.questions.rules import RuleReader
+from offline.questions.task_plan import read_period, read_task_plan
+from offline.questions.times import (
     complete_positions,
     find_occasion,
     find_unread_times,

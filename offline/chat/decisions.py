@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
-from actors.chat.offline.lookup import find_decision_topic, simplify_question
-from actors.chat.offline.passages import search_passages
 from actors.chat.workspace import SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
+from offline.chat.lookup import find_decision_topic, simplify_question
+from offline.chat.passages import search_passages
 from parley.chat import AnswerKind
 from parley.errors import RetrievalError
 from parley.profile.sources import CONVERSATION

@@ -8,9 +8,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from actors.chat.interface import AnswerRequest, Reply
-from actors.chat.offline.availability import answer_availability
 from actors.profile.citations import cite_entries, is_source
 from actors.profile.validity import list_stand_ins
+from offline.chat.availability import answer_availability
 from parley.iterables import interleave
 from parley.profile.claims import is_outdated
 from parley.profile.conditions import TextLimit

@@ -5,19 +5,19 @@ from dataclasses import replace
 
 from actors.chat.confirmation import PROFILE_LINK
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
-from actors.chat.offline.availability import search_calendar
-from actors.chat.offline.choices import find_options
-from actors.chat.offline.commands import match_targets, read_command
-from actors.chat.offline.decisions import AS_OF_FORM, asks_for_decision, look_up_decisions, search_with_decisions
-from actors.chat.offline.greetings import offer_help, strip_greeting
-from actors.chat.offline.lookup import ProfileLookup, has_form, simplify_question
-from actors.chat.offline.passages import SEARCH_LABEL
 from actors.chat.workspace import ListWaiting, Recommend, join_results
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
 from actors.profile.sentence_types import keep_statements
 from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
+from offline.chat.availability import search_calendar
+from offline.chat.choices import find_options
+from offline.chat.commands import match_targets, read_command
+from offline.chat.decisions import AS_OF_FORM, asks_for_decision, look_up_decisions, search_with_decisions
+from offline.chat.greetings import offer_help, strip_greeting
+from offline.chat.lookup import ProfileLookup, has_form, simplify_question
+from offline.chat.passages import SEARCH_LABEL
 from parley.chat import PageLink
 from parley.commands import Command
 from parley.ports import Embedder, Tool

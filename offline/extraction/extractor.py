@@ -15,16 +15,16 @@ from zoneinfo import ZoneInfo
 from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.offline.clauses import make_word_set
-from ingestion.extraction.offline.descriptions import SubjectTracker
-from ingestion.extraction.offline.languages import read_other_languages
-from ingestion.extraction.offline.pasted import find_unclear_start
-from ingestion.extraction.offline.segments import LayoutSegment, read_field, split_segments
-from ingestion.extraction.offline.sentences import read_sentence, read_stated_allergies
-from ingestion.extraction.offline.unread import find_unread
-from ingestion.extraction.offline.values import ExtractionContext, Finding, Reading
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.spans import CharSpan
+from offline.extraction.clauses import make_word_set
+from offline.extraction.descriptions import SubjectTracker
+from offline.extraction.languages import read_other_languages
+from offline.extraction.pasted import find_unclear_start
+from offline.extraction.segments import LayoutSegment, read_field, split_segments
+from offline.extraction.sentences import read_sentence, read_stated_allergies
+from offline.extraction.unread import find_unread
+from offline.extraction.values import ExtractionContext, Finding, Reading
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.food import Allergy, Diet

@@ -1,0 +1,1 @@
+"""Rating of options by word tables and embeddings."""
