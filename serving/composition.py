@@ -13,11 +13,11 @@ from functools import cached_property, partial
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from actors.directory import Directory
-from actors.host_pool import TwinHosts
-from actors.local_stores import LocalStores
-from actors.stores import Stores
-from actors.tracing import start_tracing
+from actors.hosting.directory import Directory
+from actors.hosting.host_pool import TwinHosts
+from actors.hosting.local_stores import LocalStores
+from actors.hosting.stores import Stores
+from actors.hosting.tracing import start_tracing
 from graph import embedded_falkordb
 from memory.encoders.caching import CachingEmbedder
 from memory.files.bucket import S3Store

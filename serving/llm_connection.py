@@ -14,7 +14,7 @@ from contextlib import AsyncExitStack
 from cryptography.fernet import InvalidToken
 from pydantic import Field
 
-from actors.tracing import TracedModel
+from actors.hosting.tracing import TracedModel
 from memory.llm import ModelLedger, load_connection, save_connection
 from memory.postgres import Postgres
 from memory.set_aside import SetAsideSentences

@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 from weakref import WeakValueDictionary
 
-from actors.directory import TwinHandle
+from actors.hosting.directory import TwinHandle
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from ingestion.events.chunking import find_pasted

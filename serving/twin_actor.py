@@ -7,11 +7,11 @@ from typing import Any
 
 from actors.chat.job import build_answerer
 from actors.dependencies import TwinDependencies
-from actors.host import TwinHost
+from actors.hosting.host import TwinHost
+from actors.hosting.remote import Invocation
+from actors.hosting.runtime import Actor
+from actors.hosting.tracing import TracedModel, get_traceparent, start_tracing
 from actors.matching.job import build_matcher
-from actors.remote import Invocation
-from actors.runtime import Actor
-from actors.tracing import TracedModel, get_traceparent, start_tracing
 from ingestion.extraction.job import build_extractor
 from parley.llm.cached import meter_and_cache
 from parley.llm.model import ProviderModel

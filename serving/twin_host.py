@@ -12,11 +12,11 @@ from typing import Any
 
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
-from actors.host import HostedTwin
-from actors.local_stores import LocalStores
-from actors.remote import Invocation
+from actors.hosting.host import HostedTwin
+from actors.hosting.local_stores import LocalStores
+from actors.hosting.remote import Invocation
+from actors.hosting.twin_actor import TwinInActor
 from actors.twin import Twin
-from actors.twin_actor import TwinInActor
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
 from negotiation.rooms import Rooms

@@ -22,11 +22,11 @@ from parley.records import Evidence
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
     """Return a matcher that uses the model, if there is one."""
-    return _LlmMatcher(model) if model else OfflineMatcher()
+    return LlmMatcher(model) if model else OfflineMatcher()
 
 
 @dataclass(frozen=True)
-class _LlmMatcher:
+class LlmMatcher:
     """An `OptionMatcher` that runs the `match` job on an LLM."""
 
     model: ChatModel

@@ -23,7 +23,7 @@ from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own ti
 import numpy as np
 import uvicorn
 
-from actors.runtime import Actor, get_actor
+from actors.hosting.runtime import Actor, get_actor
 from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb

@@ -6,7 +6,7 @@ from bisect import bisect_left
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from actors.tracing import span
+from actors.hosting.tracing import span
 from memory.metrics import RequestCount
 from serving.http.problems import ERROR_CODE_KEY
 from serving.request_counter import BUCKETS_S, RequestCounter

@@ -12,7 +12,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from pydantic import BaseModel, Field, JsonValue
 
-from actors.directory import TwinHandle
+from actors.hosting.directory import TwinHandle
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.erasure.references import blank_answer

@@ -14,7 +14,7 @@ from functools import cached_property, partial
 from itertools import batched, filterfalse
 
 from actors.checking import may_need_unread
-from actors.directory import TwinHandle
+from actors.hosting.directory import TwinHandle
 from actors.profile.obstacles import may_cause_conflict
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory

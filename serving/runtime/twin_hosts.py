@@ -7,7 +7,7 @@ from functools import partial
 from pkgutil import resolve_name
 from typing import Any
 
-from actors.host_pool import TwinHosts
+from actors.hosting.host_pool import TwinHosts
 from parley.settings import Settings
 
 _OPEN_FACTORY = "serving.twin_host:open_twin_factory"

@@ -6,7 +6,7 @@ from datetime import timedelta
 from statistics import fmean
 from typing import Any
 
-from actors.directory import Directory, TwinHandle
+from actors.hosting.directory import Directory, TwinHandle
 from actors.profile.golden import build_golden_set
 from actors.profile.summaries import summarise_session
 from actors.rating.faithfulness import list_likenesses

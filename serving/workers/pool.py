@@ -10,7 +10,7 @@ from contextlib import nullcontext
 from functools import cache
 from typing import Any
 
-from actors.runtime import ActorUnavailable
+from actors.hosting.runtime import ActorUnavailable
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.settings import Settings
 from serving.composition import Adapters, open_adapters

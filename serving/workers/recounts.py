@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from actors.directory import Directory
+from actors.hosting.directory import Directory
 from memory.jobs import NewJob
 from memory.journal.text_queue import TextQueue
 from memory.notifications.conflicts import ConflictStore

@@ -9,9 +9,9 @@ from functools import cached_property, partial
 from importlib import import_module
 from typing import Any
 
-from actors.directory import Directory
+from actors.hosting.directory import Directory
+from actors.hosting.runtime import ActorUnavailable
 from actors.profile_editor import ProfileEditor
-from actors.runtime import ActorUnavailable
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger

@@ -20,7 +20,7 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from actors.directory import TwinHandle
+from actors.hosting.directory import TwinHandle
 from actors.profile.fold import ProfileFold
 from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory

@@ -3,8 +3,8 @@
 from types import SimpleNamespace
 from typing import Any
 
-from actors.directory import TwinHandle, find_part
-from actors.remote import Invocation
+from actors.hosting.directory import TwinHandle, find_part
+from actors.hosting.remote import Invocation
 
 
 def make_handle(twin: object) -> TwinHandle:

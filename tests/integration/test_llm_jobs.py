@@ -10,7 +10,7 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
-from actors.directory import Directory
+from actors.hosting.directory import Directory
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK

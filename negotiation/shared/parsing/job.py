@@ -19,11 +19,11 @@ from parley.ports import ChatModel
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
     """Return a parser that uses the model, or the offline parser if there is none."""
-    return _LlmParser(model) if model else OfflineQuestionParser()
+    return LlmParser(model) if model else OfflineQuestionParser()
 
 
 @dataclass(frozen=True)
-class _LlmParser(QuestionParser):
+class LlmParser(QuestionParser):
     """Parses with the model. If that fails and the issues are given, it parses offline."""
 
     model: ChatModel

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from actors.host import TwinHost
-from actors.local_stores import LocalStores
-from actors.remote import Invocation
+from actors.hosting.host import TwinHost
+from actors.hosting.local_stores import LocalStores
+from actors.hosting.remote import Invocation
 from actors.twin import Twin
 from parley.errors import RetrievalError
 from parley.ports import MemoryStore
@@ -23,7 +23,7 @@ async def broken(*_: object) -> None:  # stands for what builds a twin or the st
 
 
 def read_log_line(caplog: pytest.LogCaptureFixture) -> dict[str, object]:
-    [record] = [logged for logged in caplog.records if logged.name == "actors.runtime"]
+    [record] = [logged for logged in caplog.records if logged.name == "actors.hosting.runtime"]
     line = JsonLinesFormatter().format(record)
     assert "peanuts" not in line
     return json.loads(line)

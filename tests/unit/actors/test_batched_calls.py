@@ -3,8 +3,8 @@
 import asyncio
 from collections.abc import Sequence
 
-from actors.batched_calls import BatchClient, BatchItem, BatchServer
-from actors.runtime import ActorFailed, LocalActor
+from actors.hosting.batched_calls import BatchClient, BatchItem, BatchServer
+from actors.hosting.runtime import ActorFailed, LocalActor
 from parley.errors import VoteError
 
 

@@ -6,12 +6,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.host import TwinHost
-from actors.host_pool import TwinHosts, broadcast
-from actors.local_stores import LocalStores
-from actors.remote import Invocation
-from actors.runtime import ActorUnavailable, ActorUnreachable, LocalActor
-from actors.stores import Stores, choose_host
+from actors.hosting.host import TwinHost
+from actors.hosting.host_pool import TwinHosts, broadcast
+from actors.hosting.local_stores import LocalStores
+from actors.hosting.remote import Invocation
+from actors.hosting.runtime import ActorUnavailable, ActorUnreachable, LocalActor
+from actors.hosting.stores import Stores, choose_host
 from memory.encoders.priority import run_in_thread
 from parley.errors import SyncError
 from parley.records import Fact
@@ -91,8 +91,8 @@ def test_a_new_host_moves_no_partition_between_the_others() -> None:
 
 def test_hosts_follow_the_nodes_and_their_cpus(monkeypatch: pytest.MonkeyPatch) -> None:
     nodes = {"head": 2}
-    monkeypatch.setattr("actors.host_pool.list_nodes", lambda: nodes)
-    monkeypatch.setattr("actors.host_pool.place_on_node", lambda node, may_move: {})
+    monkeypatch.setattr("actors.hosting.host_pool.list_nodes", lambda: nodes)
+    monkeypatch.setattr("actors.hosting.host_pool.place_on_node", lambda node, may_move: {})
     hosts = TwinHosts(Settings.model_validate({"ray": {"address": "auto"}}), AsyncMock(), AsyncMock())
     assert list(hosts.find()) == ["twins/head/0"]
     nodes["large"] = 16

@@ -8,10 +8,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.directory import Directory
-from actors.host import TwinHost
-from actors.remote import Invocation
-from actors.runtime import LocalActor
+from actors.hosting.directory import Directory
+from actors.hosting.host import TwinHost
+from actors.hosting.remote import Invocation
+from actors.hosting.runtime import LocalActor
 from parley.errors import Fenced, LlmUnavailable, RequestError
 from parley.llm.cause import end_llm_time_on, limit_llm_time
 from parley.llm.job import Job

@@ -9,8 +9,8 @@ from typing import Any, cast
 
 import pytest
 
+from actors.hosting.remote import Invocation
 from actors.matching.job import build_matcher
-from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown

@@ -5,10 +5,10 @@ import math
 from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 
-from actors.host import OpenFactory, TwinHost
-from actors.local_stores import BuildStores
-from actors.remote import Method
-from actors.runtime import (
+from actors.hosting.host import OpenFactory, TwinHost
+from actors.hosting.local_stores import BuildStores
+from actors.hosting.remote import Method
+from actors.hosting.runtime import (
     Actor,
     ActorUnavailable,
     ActorUnreachable,

@@ -15,7 +15,7 @@ from typing import Any, Protocol
 
 import uvloop
 
-from actors.remote import Invocation, Method
+from actors.hosting.remote import Invocation, Method
 from parley.errors import RequestError, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -52,9 +52,9 @@ class ActorFailed(Exception):
 
 
 class RayActor[T]:
-    """An `actors.runtime.Actor` on Ray. By default it is detached, so it outlives the process that started it.
+    """An `actors.hosting.runtime.Actor` on Ray. By default it is detached, so it outlives the process that started it.
 
-    See `actors.runtime.get_actor` for the arguments.
+    See `actors.hosting.runtime.get_actor` for the arguments.
     """
 
     def __init__(

@@ -6,13 +6,13 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
-from actors.batched_calls import BatchClient
-from actors.host import TwinHost
-from actors.host_pool import ListHosts, broadcast
+from actors.hosting.batched_calls import BatchClient
+from actors.hosting.host import TwinHost
+from actors.hosting.host_pool import ListHosts, broadcast
+from actors.hosting.remote import Forwarded, Invocation, Method
+from actors.hosting.runtime import Actor, ActorFailed, ActorUnavailable, ActorUnresponsive
+from actors.hosting.tracing import get_traceparent
 from actors.profile_editor import ProfileEditor
-from actors.remote import Forwarded, Invocation, Method
-from actors.runtime import Actor, ActorFailed, ActorUnavailable, ActorUnresponsive
-from actors.tracing import get_traceparent
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from parley.errors import Fenced, RetrievalError, ServerError, SyncError, VoteError

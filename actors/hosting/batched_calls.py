@@ -5,7 +5,7 @@ from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, NamedTuple, Protocol
 from uuid import UUID, uuid4
 
-from actors.runtime import Actor, ActorFailed, ActorUnavailable
+from actors.hosting.runtime import Actor, ActorFailed, ActorUnavailable
 from parley.errors import RequestError, ServerError
 from parley.system.concurrency import Batcher
 

@@ -10,9 +10,9 @@ from typing import Any, Self
 from uuid import UUID
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.remote import AbandonedCalls, Invocation
-from actors.runtime import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
-from actors.tracing import continue_trace, get_traceparent
+from actors.hosting.remote import AbandonedCalls, Invocation
+from actors.hosting.runtime import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
+from actors.hosting.tracing import continue_trace, get_traceparent
 from actors.twin import Twin
 from parley.errors import Fenced
 from parley.identity import twin_address

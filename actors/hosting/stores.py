@@ -9,12 +9,12 @@ import hashlib
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from actors.host import TwinHost
-from actors.host_pool import ListHosts, broadcast
-from actors.local_stores import LocalStores, StoreName
-from actors.remote import Forwarded, Invocation, Method
-from actors.runtime import ActorFailed, ActorUnavailable, ActorUnresponsive
-from actors.tracing import call_span
+from actors.hosting.host import TwinHost
+from actors.hosting.host_pool import ListHosts, broadcast
+from actors.hosting.local_stores import LocalStores, StoreName
+from actors.hosting.remote import Forwarded, Invocation, Method
+from actors.hosting.runtime import ActorFailed, ActorUnavailable, ActorUnresponsive
+from actors.hosting.tracing import call_span
 from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, MemoryStore, NewMemory

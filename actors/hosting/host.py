@@ -14,11 +14,11 @@ from typing import Any, Protocol
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from actors.batched_calls import BatchItem, BatchServer
-from actors.local_stores import BuildStores, LocalStores, StoreName
-from actors.remote import AbandonedCalls, Invocation
-from actors.runtime import log_unexpected_errors
-from actors.tracing import continue_trace, span, start_tracing
+from actors.hosting.batched_calls import BatchItem, BatchServer
+from actors.hosting.local_stores import BuildStores, LocalStores, StoreName
+from actors.hosting.remote import AbandonedCalls, Invocation
+from actors.hosting.runtime import log_unexpected_errors
+from actors.hosting.tracing import continue_trace, span, start_tracing
 from parley.errors import Fenced, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy

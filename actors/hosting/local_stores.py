@@ -5,8 +5,8 @@ from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from typing import Any, Literal
 
-from actors.remote import Invocation
-from actors.runtime import log_unexpected_errors
+from actors.hosting.remote import Invocation
+from actors.hosting.runtime import log_unexpected_errors
 from memory.encoders.priority import low_priority
 from parley.errors import RequestError, RetrievalError, ServerError
 from parley.ports import Embedder, FactGraph, MemoryStore

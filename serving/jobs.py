@@ -1,0 +1,28 @@
+"""Chooses who does the jobs that need to read, judge or write: the LLM, or else `offline/`.
+
+Nothing else knows both. `offline` is imported inside the branches that need it, so a server with an LLM never loads it.
+"""
+
+from actors.matching.job import LlmMatcher
+from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.shared.parsing.job import LlmParser
+from parley.ports import ChatModel
+from parley.profile.matching import OptionMatcher
+
+
+def build_parser(model: ChatModel | None) -> QuestionParser:
+    """Return what turns a question into issues."""
+    if model:
+        return LlmParser(model)
+    from offline.questions.parser import OfflineQuestionParser
+
+    return OfflineQuestionParser()
+
+
+def build_matcher(model: ChatModel | None) -> OptionMatcher:
+    """Return what rates options for a person, and checks them against their hard limits."""
+    if model:
+        return LlmMatcher(model)
+    from offline.matching.matcher import OfflineMatcher
+
+    return OfflineMatcher()
