@@ -15,6 +15,7 @@ from actors.rating.conflicts import fingerprint_limits
 from actors.rating.evaluation import Evaluator
 from actors.rating.facts import FactChecker, LimitFinding, cite_limit
 from actors.speaking import word_for_mediator
+from offline.text.topics import may_have_topic
 from parley.errors import LlmError, LlmTooLarge
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
@@ -30,7 +31,6 @@ from parley.rooms.debate import Source
 from parley.rooms.facts import Facts
 from parley.rooms.proposals import Breach, Check, Draft, Verdict
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import may_have_topic
 from parley.schedule import load_zone
 from parley.system.concurrency import run_scoring
 

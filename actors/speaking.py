@@ -16,6 +16,7 @@ from actors.rating.checks import build_bare_request, list_match_options
 from actors.relevance import SHORTLIST, ask_with_fitting
 from actors.selection import EntrySelector
 from offline.matching.matcher import find_likes, rate_option, select_candidates
+from offline.text.topics import find_topics
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting
@@ -32,7 +33,6 @@ from parley.profile.tastes import Preference
 from parley.records import Value
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, CandidateStance, Message, MessageKind, Opening, Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics
 from parley.schedule import load_zone
 from parley.text.words import collect_stems, measure_overlap
 

@@ -26,6 +26,7 @@ from actors.rating.faithfulness import replay_votes
 from actors.rating.recommendation import check_unused
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
+from offline.text.topics import may_have_topic
 from parley.chat import Answer
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, RetrievalError, ServerError, VoteError
@@ -47,7 +48,6 @@ from parley.rooms.recommendations import (
     RecommendationRecord,
     RecommendationRequest,
 )
-from parley.rooms.topics import may_have_topic
 from parley.schedule import Interval, Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default

@@ -15,6 +15,7 @@ from negotiation.shared.parsing.budget import apply_budget
 from negotiation.shared.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from offline.questions.parser import parse_question
+from offline.text.topics import find_topics
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
@@ -36,7 +37,6 @@ from parley.rooms.config import (
 )
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
-from parley.rooms.topics import find_topics
 from parley.schedule import Period
 from parley.text.words import find_duplicate
 

@@ -19,13 +19,13 @@ from actors.hosting.local_stores import BuildStores, LocalStores, StoreName
 from actors.hosting.remote import AbandonedCalls, Invocation
 from actors.hosting.runtime import log_unexpected_errors
 from actors.hosting.tracing import continue_trace, span, start_tracing
+from offline.text.foods import find_foods
+from offline.text.times import parse_times
 from parley.errors import Fenced, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from parley.system.log import LogScope, bind_scope
 from parley.text.caches import clear_caches
-from parley.text.foods import find_foods
-from parley.text.times import parse_times
 
 
 class HostedTwin(Protocol):

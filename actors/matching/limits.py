@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from actors.matching.tables import check_dish
+from offline.matching.tables import check_dish
 from parley.attributes import LimitCheck, LimitStatus
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.base import Finding

@@ -1,11 +1,11 @@
 """File by the word tables what no LLM has filed."""
 
+from offline.text.labels import categorise_terms, find_categories, read_label
 from parley.profile.categories import EntryCategory, categorise_kinds
 from parley.profile.conditions import Conditional
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
-from parley.text.labels import categorise_terms, find_categories, read_label
 
 
 def file_by_subject(statement: Statement) -> Statement:

@@ -9,14 +9,7 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from actors.profile.validity import ExceptionIndex, get_category
-from parley.issues.time import TimeIssue
-from parley.options import Candidate
-from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.scope import QUESTION, Fit, Fits
-from parley.profile.tastes import Preference
-from parley.rooms.question import RoomQuestion
-from parley.schedule import load_zone, span_days
-from parley.text.labels import (
+from offline.text.labels import (
     MEALS,
     OUTINGS,
     categorise_terms,
@@ -25,8 +18,15 @@ from parley.text.labels import (
     read_heading,
     read_label,
 )
+from offline.text.times import parse_times
+from parley.issues.time import TimeIssue
+from parley.options import Candidate
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.scope import QUESTION, Fit, Fits
+from parley.profile.tastes import Preference
+from parley.rooms.question import RoomQuestion
+from parley.schedule import load_zone, span_days
 from parley.text.sentences import split_sentences
-from parley.text.times import parse_times
 from parley.text.words import collect_stems
 
 _EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)

@@ -12,6 +12,7 @@ from actors.rating.conflicts import digest_limits
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
+from offline.text.topics import may_have_topic
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.agenda import Diary, FreeTime
@@ -22,7 +23,6 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import may_have_topic
 from parley.schedule import Interval, span_days
 from parley.system.concurrency import run_scoring
 

@@ -8,8 +8,9 @@ from datetime import time, timedelta
 from functools import partial
 from itertools import chain, product
 
-from actors.matching.tables import check_limits
 from actors.rating.workload import list_capacities
+from offline.matching.tables import check_limits
+from offline.text.topics import find_topics_by_issue
 from parley.attributes import LimitCheck, OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
@@ -26,7 +27,6 @@ from parley.profile.facts import Knowledge
 from parley.profile.matching import MatchOption, MatchRequest, assess_typed
 from parley.rooms.ballots import Clash, Veto
 from parley.rooms.question import AWAKE, NIGHT_EVIDENCE, RoomQuestion, list_outside, list_sittings
-from parley.rooms.topics import find_topics_by_issue
 from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
 
 _CONVENIENT = (time(8), time(21, 30))

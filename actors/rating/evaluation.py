@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from actors.matching.tables import check_limits
 from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -15,6 +14,7 @@ from actors.rating.checks import build_bare_request, check_issue, list_match_opt
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
+from offline.matching.tables import check_limits
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
 from parley.iterables import interleave

@@ -7,7 +7,7 @@ from itertools import product
 from math import ceil
 from typing import NamedTuple
 
-from actors.matching.tables import check_dish
+from offline.matching.tables import check_dish
 from parley.options import Candidate, convert_price
 from parley.profile.agenda import assess_time
 from parley.profile.assessment import is_in_force

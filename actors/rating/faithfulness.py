@@ -13,12 +13,12 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from actors.rating.evaluation import Evaluator
+from offline.text.prices import parse_prices
 from parley.options import NO_OPINION
 from parley.profile.decisions import AnswerRating, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
-from parley.text.prices import parse_prices
 from parley.text.words import list_content_words
 
 RECENT_WINDOW = 10  # decisions

@@ -5,14 +5,14 @@ from functools import reduce
 from itertools import chain
 from typing import NamedTuple
 
+from offline.text.labels import find_categories
+from offline.text.times import parse_times
 from parley.options import EVEN_ODDS, NO_OPINION
 from parley.profile.base import quote_briefly
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.profile.estimates import MAX_REASONS, Estimate, quote_person
 from parley.schedule import load_zone
-from parley.text.labels import find_categories
-from parley.text.times import parse_times
 from parley.text.words import collect_stems, list_content_words, split_words
 
 _MAX_EARLIER_CHOICES = 3

@@ -9,6 +9,8 @@ from actors.matching.prompts import Idea, Ideas
 from actors.rating.precedents import list_earlier_choices
 from actors.rating.prompts import PROPOSE_PROMPT
 from offline.matching.matcher import find_likes, select_candidates
+from offline.text.labels import TRIPS, find_categories
+from offline.text.times import parse_times
 from parley.attributes import OptionAttributes
 from parley.issues import Issue
 from parley.issues.request import build_candidate
@@ -24,8 +26,6 @@ from parley.profile.matching import MatchOption, MatchRequest, assess_typed
 from parley.rooms.recommendations import Suggestions
 from parley.schedule import Interval, Period, load_zone, span_days
 from parley.system.concurrency import run_scoring
-from parley.text.labels import TRIPS, find_categories
-from parley.text.times import parse_times
 
 _MAX_IDEAS = 3
 _MAX_LIKES = 4

@@ -13,6 +13,8 @@ from ingestion.extraction.grounding import ByteRange, overlap
 from ingestion.extraction.llm import IMPORT_THREAD, extract_batches
 from ingestion.extraction.spans import CharSpan
 from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
+from offline.text.foods import mentions_allergy, translate_food
+from offline.text.tables import find_section
 from parley.errors import ServerError
 from parley.llm.job import Job
 from parley.ports import ChatModel
@@ -21,8 +23,6 @@ from parley.profile.extraction import Author, Caution, ExtractedStatement, Extra
 from parley.profile.food import Allergy
 from parley.profile.unread import MAX_LISTED_FAILURES, Unread
 from parley.profile.withheld import fingerprint_sentence
-from parley.text.foods import mentions_allergy, translate_food
-from parley.text.tables import find_section
 
 log = logging.getLogger(__name__)
 

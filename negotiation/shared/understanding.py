@@ -8,6 +8,7 @@ from pydantic import Field
 
 from negotiation.shared.goals import describe_assumption
 from offline.questions.times import only_mentions_past
+from offline.text.topics import find_topics
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
 from parley.issues import Issue
@@ -17,7 +18,6 @@ from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
 from parley.rooms.context_checks import list_violations
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
 

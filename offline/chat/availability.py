@@ -6,6 +6,7 @@ from datetime import timedelta
 from actors.chat.interface import AnswerRequest, Reply
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries
 from actors.profile.selection import select_for_project
+from offline.text.times import parse_times
 from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
 from parley.profile.description import format_day, format_period
@@ -14,7 +15,6 @@ from parley.profile.lines import describe_entry
 from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days
 from parley.text.quotation import quote_text
-from parley.text.times import parse_times
 from parley.text.words import measure_overlap
 
 _MAX_TIMES = 7

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from actors.chat.interface import CommandTarget, Selection
 from actors.profile.sentence_types import is_question_sentence
+from offline.text.foods import translate_food
 from parley.commands import Command, parse_command
-from parley.text.foods import translate_food
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems
 

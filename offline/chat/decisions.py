@@ -10,10 +10,10 @@ from actors.chat.workspace import SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
 from offline.chat.lookup import find_decision_topic, simplify_question
 from offline.chat.passages import search_passages
+from offline.text.times import parse_time_pattern
 from parley.chat import AnswerKind
 from parley.errors import RetrievalError
 from parley.profile.sources import CONVERSATION
-from parley.text.times import parse_time_pattern
 from parley.text.words import collect_stems, measure_overlap
 
 AS_OF_FORM = "what held "

@@ -11,6 +11,8 @@ from actors.chat.interface import AnswerRequest, Reply
 from actors.profile.citations import cite_entries, is_source
 from actors.profile.validity import list_stand_ins
 from offline.chat.availability import answer_availability
+from offline.text.labels import OUTINGS, categorise_terms, find_categories, read_label
+from offline.text.tables import load_tables
 from parley.iterables import interleave
 from parley.profile.claims import is_outdated
 from parley.profile.conditions import TextLimit
@@ -22,9 +24,7 @@ from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.text.credentials import has_credentials
-from parley.text.labels import OUTINGS, categorise_terms, find_categories, read_label
 from parley.text.quotation import quote_text
-from parley.text.tables import load_tables
 from parley.text.words import collect_stems, fold_text
 
 _LIKE = r"(?:like|love|enjoy|prefer|want)"

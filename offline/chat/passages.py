@@ -7,10 +7,10 @@ from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
 from actors.profile.sentence_types import keep_statements
+from offline.text.numerals import digitise_numbers
 from parley.errors import RetrievalError
 from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry
-from parley.text.numerals import digitise_numbers
 from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.words import collect_stems, measure_overlap, normalise_text
 

@@ -9,9 +9,9 @@ from functools import cached_property, lru_cache
 from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
-from parley.text.labels import read_label
-from parley.text.prices import parse_bare_price
-from parley.text.tables import find_section
+from offline.text.labels import read_label
+from offline.text.prices import parse_bare_price
+from offline.text.tables import find_section
 from parley.text.words import TOKEN, split_words
 
 

@@ -6,8 +6,7 @@ from itertools import takewhile
 
 from offline.extraction.clauses import AUXILIARIES, make_word_set, tokenize
 from offline.extraction.values import ExtractionContext, Finding, join_readings, read_conditions
-from parley.profile.food import Allergy, Diet
-from parley.text.foods import (
+from offline.text.foods import (
     ALLERGIC,
     BUT,
     DIET,
@@ -28,6 +27,7 @@ from parley.text.foods import (
     detect_restriction_languages,
     load_lexicons,
 )
+from parley.profile.food import Allergy, Diet
 from parley.text.words import fold_text
 
 _CLAUSE = re.compile(f"(?:[^{STOP}{BUT}{LIST}]|{LIST}(?![{ME}{MY}{OTHERS}{NOT}]))+")

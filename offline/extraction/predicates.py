@@ -47,14 +47,14 @@ from offline.extraction.values import (
     read_times,
     read_wishes,
 )
+from offline.text.labels import find_categories
+from offline.text.tables import find_section
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Diet
 from parley.profile.tastes import Opinion
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
-from parley.text.labels import find_categories
-from parley.text.tables import find_section
 from parley.text.words import split_words
 
 LOVE = partial(read_preferences, 1.0)

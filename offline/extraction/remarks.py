@@ -7,13 +7,13 @@ negate a statement, narrow it or make it somebody else's.
 from ingestion.speakers.labels import is_about_others, is_person_name
 from offline.extraction.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIONS, Clause, make_word_set
 from offline.extraction.values import SEVERITIES, ExtractionContext, Finding
+from offline.text.labels import read_label
+from offline.text.numerals import digitise_numbers
+from offline.text.prices import parse_prices
+from offline.text.tables import INGREDIENT_SECTIONS, find_section, load_tables
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion
 from parley.profile.time import Availability
-from parley.text.labels import read_label
-from parley.text.numerals import digitise_numbers
-from parley.text.prices import parse_prices
-from parley.text.tables import INGREDIENT_SECTIONS, find_section, load_tables
 from parley.text.words import split_words
 
 _PRETENCE = make_word_set(

@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator
 
 from offline.extraction.clauses import Clause, make_clause, make_word_set, split_items
 from offline.extraction.values import ExtractionContext, Finding
+from offline.text.labels import find_categories
+from offline.text.numerals import digitise_numbers
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.text.labels import find_categories
-from parley.text.numerals import digitise_numbers
 from parley.text.words import collect_name_stems, split_words
 
 _EVERYWHERE = re.compile(r"general|(?:all|any|every) (?:of )?(?:my )?projects?")

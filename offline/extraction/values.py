@@ -13,6 +13,12 @@ from zoneinfo import ZoneInfo
 from ingestion.extraction.privacy import is_private
 from ingestion.speakers.labels import is_about_others, is_person_name
 from offline.extraction.clauses import has_preposition, is_known_thing, make_word_set, split_items
+from offline.text.foods import find_foods, translate_food
+from offline.text.labels import read_label
+from offline.text.numerals import digitise_numbers
+from offline.text.prices import parse_bare_price
+from offline.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section, load_tables, normalise
+from offline.text.times import ParsedTimes, parse_times
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextLimit
@@ -24,12 +30,6 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity, Skill
 from parley.schedule import Recurrence
-from parley.text.foods import find_foods, translate_food
-from parley.text.labels import read_label
-from parley.text.numerals import digitise_numbers
-from parley.text.prices import parse_bare_price
-from parley.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section, load_tables, normalise
-from parley.text.times import ParsedTimes, parse_times
 from parley.text.words import split_words
 
 MAX_PHRASE_CHARS = 300

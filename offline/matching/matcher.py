@@ -8,7 +8,10 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
-from actors.matching.tables import check_limits, screen_option
+from offline.matching.tables import check_limits, screen_option
+from offline.text.kinds import is_asked_for
+from offline.text.labels import ParsedLabel, categorise_terms, read_heading, read_label
+from offline.text.tables import load_tables, normalise
 from parley.attributes import MAX_AMOUNT
 from parley.issues import Issue
 from parley.issues.request import build_candidate, derive_candidate_id
@@ -23,9 +26,6 @@ from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.system.concurrency import run_scoring
-from parley.text.kinds import is_asked_for
-from parley.text.labels import ParsedLabel, categorise_terms, read_heading, read_label
-from parley.text.tables import load_tables, normalise
 from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
 
 PROFILE_STEMS = collect_stems("profile field")

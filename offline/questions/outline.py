@@ -8,11 +8,11 @@ from typing import Literal
 
 from offline.questions.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
 from offline.questions.times import is_qualifier, is_time, read_time, share_month
+from offline.text.numerals import parse_count
+from offline.text.prices import parse_prices
+from offline.text.times import TimePattern
 from parley.text.locale import MONTH, WEEKDAY
-from parley.text.numerals import parse_count
-from parley.text.prices import parse_prices
 from parley.text.temporal.zones import remove_zones
-from parley.text.times import TimePattern
 from parley.text.words import STOP_WORDS
 
 type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]

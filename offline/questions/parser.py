@@ -50,6 +50,9 @@ from offline.questions.times import (
     place_items,
     read_time,
 )
+from offline.text.durations import parse_minutes
+from offline.text.foods import DIET, find_foods
+from offline.text.prices import parse_prices
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
@@ -58,9 +61,6 @@ from parley.issues.request import IssueRequest
 from parley.options import Candidate
 from parley.schedule import Period
 from parley.text.detect import detect_language
-from parley.text.durations import parse_minutes
-from parley.text.foods import DIET, find_foods
-from parley.text.prices import parse_prices
 from parley.text.temporal.zones import find_zones, remove_zones
 from parley.text.words import split_words
 

@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 
 from negotiation.shared.parsing.interface import Budget, ParseRequest
 from offline.questions.lists import remove, search, split
+from offline.text.durations import parse_minutes, remove_durations
+from offline.text.numerals import parse_count
+from offline.text.prices import parse_prices, remove_prices
 from parley.attributes import RoomRules
-from parley.text.durations import parse_minutes, remove_durations
-from parley.text.numerals import parse_count
-from parley.text.prices import parse_prices, remove_prices
 from parley.text.words import split_words
 
 _EVERYBODY = r"\b(?:each|every(?:body|one)|per (?:person|head)|nobody|no.one)\b"

@@ -9,10 +9,10 @@ from negotiation.shared.parsing.issues import make_candidate, make_task
 from offline.questions.lists import ListItem, parse_item, split, split_items
 from offline.questions.outline import build_outline
 from offline.questions.times import find_window
+from offline.text.durations import parse_minutes
 from parley.attributes import OptionAttributes
 from parley.issues.assignment import AssignmentIssue
 from parley.schedule import Period
-from parley.text.durations import parse_minutes
 
 _THEN = "then "
 _AFTER = "after "

@@ -7,6 +7,7 @@ from typing import Annotated, Self
 
 from pydantic import Field
 
+from offline.text.foods import translate_food
 from parley.attributes import OptionAttributes
 from parley.identity import Title, fit_title
 from parley.issues import IssueKind
@@ -15,7 +16,6 @@ from parley.issues.base import MAX_CANDIDATES
 from parley.options import Candidate, Goal
 from parley.records import Value
 from parley.schedule import Period, Timestamp
-from parley.text.foods import translate_food
 from parley.text.words import list_content_words, split_words, stem
 
 MAX_LABEL_LENGTH = 300

@@ -35,7 +35,7 @@ class RoomQuestion(Value):
         description: What the project is about.
         project_context: The project's budgets, and the decisions that the room replaces.
         briefing: For a ballot with an LLM, the project's current notes and standing decisions. Never stored.
-        topics: What it counted as being about when it opened. `parley.rooms.topics.find_topics` includes later options.
+        topics: What it counted as being about when it opened. `offline.text.topics.find_topics` includes later options.
         has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.

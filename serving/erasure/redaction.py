@@ -10,6 +10,7 @@ from uuid import uuid4
 
 from memory.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 from negotiation.shared.state import RoomHistory
+from offline.text.times import parse_time_pattern
 from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,
@@ -29,7 +30,6 @@ from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import Breach
 from parley.rooms.submissions import CandidateAnswer, LimitAnswered, NoteCorrected, Vote, WordsConfided
-from parley.text.times import parse_time_pattern
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"

@@ -27,6 +27,7 @@ from negotiation.shared.lifecycle import list_unconfirmed
 from negotiation.shared.panel import ProjectRecords, load_briefing
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard
+from offline.text.topics import may_have_topic
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
@@ -58,7 +59,6 @@ from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.facts import Facts
 from parley.rooms.proposals import Draft, Verdict
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
-from parley.rooms.topics import may_have_topic
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.auth.payers import build_room_cause
 from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_config, read_listed_room

@@ -26,7 +26,7 @@ MIN_LIST_LENGTH = 5
 
 ALLOWED_LISTS = {
     "ingestion/extraction/attribution.py": {"weekdays"},  # a timestamp format of forum software
-    "parley/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
+    "offline/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
     "ingestion/parsers/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
 }
 

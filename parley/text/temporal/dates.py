@@ -8,6 +8,7 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import cache
 
+from offline.text.numerals import parse_count
 from parley.schedule import SUPPORTED_YEARS
 from parley.text.locale import (
     MONTH,
@@ -23,7 +24,6 @@ from parley.text.locale import (
     look_up_pattern,
     unit_word,
 )
-from parley.text.numerals import parse_count
 from parley.text.temporal.date_forms import (
     ISO,
     NUMBER,

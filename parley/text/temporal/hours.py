@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Literal, NamedTuple
 
+from offline.text.numerals import digitise_counts
 from parley.text.locale import (
     MONTH,
     WEEKDAYS,
@@ -15,7 +16,6 @@ from parley.text.locale import (
     load_locales,
     look_up_pattern,
 )
-from parley.text.numerals import digitise_counts
 
 DAY_MINUTES = 24 * 60
 NOON = 12 * 60

@@ -7,6 +7,7 @@ import re
 from datetime import date, timedelta
 from functools import cache
 
+from offline.text.numerals import parse_count
 from parley.text.locale import (
     MONTH,
     SHORT_WEEKDAYS,
@@ -17,7 +18,6 @@ from parley.text.locale import (
     load_locales,
     unit_word,
 )
-from parley.text.numerals import parse_count
 from parley.text.temporal.date_forms import NUMBER, DateRange, build_date_pattern, parse_ordinal, suffix_groups
 from parley.text.temporal.hours import CLOCK, PART_OF_DAY, find_clock_times, hour_word
 

@@ -10,12 +10,12 @@ from ingestion.events.chat import build_message_event
 from ingestion.events.items import DocumentItems
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.query import strip_names, to_first_person
+from offline.text.prices import parse_prices
+from offline.text.times import parse_times
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, select, select_events
 from parley.profile.tastes import Preference
-from parley.text.prices import parse_prices
-from parley.text.times import parse_times
 from scenarios.volatile_import import build_file_events
 from serving.api.chat import ChatIn
 from tests.unit.ingestion.normalising import events, turn

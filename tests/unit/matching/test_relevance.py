@@ -2,8 +2,9 @@
 
 import pytest
 
-from actors.matching.tables import check_dish, screen_option
 from actors.rating.checks import list_match_options
+from offline.matching.tables import check_dish, screen_option
+from offline.text.topics import find_topics_by_issue
 from parley.attributes import LimitCheck
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
@@ -12,7 +13,6 @@ from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics_by_issue
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
 from tests.unit.parley.questions import add_option, configure

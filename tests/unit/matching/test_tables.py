@@ -7,7 +7,11 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from actors.matching.tables import check_dish, screen_option
+from offline.matching.tables import check_dish, screen_option
+from offline.text.foods import ENGLISH, load_lexicons
+from offline.text.labels import read_label
+from offline.text.tables import load_tables, normalise
+from offline.text.topics import find_topics_by_issue
 from parley.attributes import AccessFeature, DietName, LimitCheck
 from parley.issues.choice import ChoiceIssue
 from parley.profile.access import AccessNeed
@@ -16,10 +20,6 @@ from parley.profile.matching import MatchOption
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.rooms.question import RoomQuestion
-from parley.rooms.topics import find_topics_by_issue
-from parley.text.foods import ENGLISH, load_lexicons
-from parley.text.labels import read_label
-from parley.text.tables import load_tables, normalise
 from tests.profiles import NOW, make_profile
 from tests.unit.matching.requests import make_option, make_request
 

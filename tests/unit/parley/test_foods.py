@@ -3,7 +3,7 @@
 
 import pytest
 
-from parley.text.foods import ENGLISH, FOOD, load_lexicons, translate_food, translate_foods
+from offline.text.foods import ENGLISH, FOOD, load_lexicons, translate_food, translate_foods
 
 ALLERGENS = [
     {"wheat", "gluten"}, {"crustacean", "shellfish"}, {"egg"}, {"fish"}, {"peanut"}, {"soy"}, {"milk"}, {"nut"},

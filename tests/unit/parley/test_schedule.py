@@ -8,10 +8,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
+from offline.text.durations import parse_minutes
+from offline.text.prices import parse_prices
+from offline.text.times import parse_times
 from parley.schedule import Interval, Recurrence, expand, span_days
-from parley.text.durations import parse_minutes
-from parley.text.prices import parse_prices
-from parley.text.times import parse_times
 
 BERLIN = ZoneInfo("Europe/Berlin")
 MONDAY = date(2026, 6, 1)

@@ -7,13 +7,13 @@ import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.questions.parser import parse_question
+from offline.text.numerals import digitise_numbers
+from offline.text.prices import parse_prices
+from offline.text.times import parse_times
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.schedule import Interval
-from parley.text.numerals import digitise_numbers
-from parley.text.prices import parse_prices
 from parley.text.temporal.date_forms import DateRange
 from parley.text.temporal.dates import take_dates
-from parley.text.times import parse_times
 
 TODAY = date(2026, 2, 10)
 UTC = ZoneInfo("UTC")

@@ -10,7 +10,8 @@ from parley.settings import REPOSITORY
 
 IMPORTS = """
 from datetime import date
-from parley.text import detect, numerals, sentences, times
+from offline.text import numerals, times
+from parley.text import detect, sentences
 from parley.text.temporal import dates, weekdays, written_dates
 today = date(2026, 6, 1)
 """

@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.shared.understanding import describe_understanding
-from parley.rooms.topics import find_topics, find_topics_by_issue, may_have_topic
+from offline.text.topics import find_topics, find_topics_by_issue, may_have_topic
 from tests.unit.parley.questions import add_option, configure
 
 

@@ -8,12 +8,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.matching.tables import check_limits
 from actors.occasions import judge_occasions
 from actors.profile.selection import select_for_question
 from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from offline.matching.tables import check_limits
 from parley.errors import LlmUnavailable
 from parley.profile.access import AccessNeed
 from parley.profile.entries import ProfileEntry

@@ -5,12 +5,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain
 
-from parley.attributes import TOPICS, Topic
-from parley.issues import Issue
-from parley.issues.yes_no import YesNoIssue
-from parley.options import Candidate
-from parley.rooms.question import RoomQuestion
-from parley.text.labels import (
+from offline.text.labels import (
     MEALS,
     OUTINGS,
     TRIPS,
@@ -20,7 +15,12 @@ from parley.text.labels import (
     read_heading,
     read_label,
 )
-from parley.text.tables import load_tables, normalise
+from offline.text.tables import load_tables, normalise
+from parley.attributes import TOPICS, Topic
+from parley.issues import Issue
+from parley.issues.yes_no import YesNoIssue
+from parley.options import Candidate
+from parley.rooms.question import RoomQuestion
 from parley.text.words import normalise_text
 
 _BEFORE_NOUN = re.compile(r"^.*?\b(?:which|what)(?: is| s| (?:kind|sort|type) of)? ")

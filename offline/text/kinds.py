@@ -2,8 +2,8 @@
 
 from functools import lru_cache
 
-from parley.text.labels import read_heading, read_label
-from parley.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
+from offline.text.labels import read_heading, read_label
+from offline.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
 from parley.text.zone_names import look_up_zone
 
 

@@ -7,6 +7,21 @@ cannot tell, the person is asked only if the limit bears on the option. Beside a
 from collections.abc import Collection, Iterable, Sequence
 from typing import Literal, NamedTuple
 
+from offline.text.durations import parse_minutes, remove_durations
+from offline.text.foods import translate_food
+from offline.text.labels import (
+    MEALS,
+    OUTINGS,
+    TRIPS,
+    LabelPart,
+    ParsedLabel,
+    categorise_terms,
+    find_categories,
+    find_issue_categories,
+    read_label,
+)
+from offline.text.numerals import digitise_numbers
+from offline.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
 from parley.options import Candidate
 from parley.profile.access import AccessNeed
@@ -24,21 +39,6 @@ from parley.profile.matching import (
 )
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
-from parley.text.durations import parse_minutes, remove_durations
-from parley.text.foods import translate_food
-from parley.text.labels import (
-    MEALS,
-    OUTINGS,
-    TRIPS,
-    LabelPart,
-    ParsedLabel,
-    categorise_terms,
-    find_categories,
-    find_issue_categories,
-    read_label,
-)
-from parley.text.numerals import digitise_numbers
-from parley.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.text.words import collect_stems, split_words
 
 _SEVERITY: tuple[LimitStatus, ...] = ("met", "unknown", "violated")

@@ -8,8 +8,8 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from parley.text.foods import translate_foods
-from parley.text.tables import INGREDIENT_SECTIONS, TermContents, Terms, load_tables, merge_contents, normalise
+from offline.text.foods import translate_foods
+from offline.text.tables import INGREDIENT_SECTIONS, TermContents, Terms, load_tables, merge_contents, normalise
 from parley.text.words import STOP_WORDS, split_words
 
 MEALS = frozenset({"food", "drink"})
@@ -145,7 +145,7 @@ def categorise_terms(terms: Iterable[str]) -> Terms:
     """Return the categories, such as "food" or "place", of the things that the terms name.
 
     Args:
-        terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
+        terms: Canonical names from the word tables in `offline.text.tables`, such as "walnut".
     """
     tables = load_tables()
     categories: set[str] = set()

@@ -3,8 +3,8 @@
 import re
 from decimal import Decimal
 
+from offline.text.numerals import digitise_numbers
 from parley.attributes import Price, PriceUnit
-from parley.text.numerals import digitise_numbers
 from parley.text.words import fold_text
 
 _CODES = "eur usd gbp chf inr jpy sek nok dkk pln czk huf cad aud nzd cny brl mxn zar sgd hkd krw aed thb"

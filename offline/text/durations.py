@@ -2,9 +2,9 @@
 
 import re
 
+from offline.text.numerals import parse_count
+from offline.text.prices import remove_prices
 from parley.text.locale import join_locales
-from parley.text.numerals import parse_count
-from parley.text.prices import remove_prices
 
 _DURATION = re.compile(
     rf"(?<![\w:.,])(?:(?P<digits>\d{{1,4}}(?:[.,]\d\d?)?)[ -]?"

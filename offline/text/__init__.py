@@ -1,0 +1,1 @@
+"""Word tables, and the patterns that read foods, prices and times in prose."""
