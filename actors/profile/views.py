@@ -20,7 +20,19 @@ def apply_links(entries: Sequence[ProfileEntry], links: LinkState, now: datetime
     if not links.found:
         return entries
     linked = _Views(entries, links, now).resolve()
-    return [linked[entry.id] for entry in entries]
+    return [_drop(linked[entry.id], links, now) for entry in entries]
+
+
+def _drop(entry: ProfileEntry, links: LinkState, now: datetime | None) -> ProfileEntry:
+    """End an entry whose text has gone. A hard limit waits for its person."""
+    for link in links.found:
+        if link.relation == "drops" and link.earlier == entry.id and not entry.superseded_at:
+            answer = links.answers.get((entry.id, link.later))
+            if answer is None and entry.value.is_hard:
+                return entry.replace(links=[CheckedLink(other=link.later, effect="withdrawn", waits=True)])
+            if answer is not False:
+                return entry.replace(links=[CheckedLink(other=link.later, effect="withdrawn")], superseded_at=now)
+    return entry
 
 
 class _Views:

@@ -125,12 +125,15 @@ class Corrected(Event):
 
 
 class EntriesLinked(Event):
-    """An LLM found that the entry `later` repeats or ends the entry `earlier`."""
+    """The entry `later` repeats or ends the entry `earlier`, as an LLM has found. Or a newer text `drops` it.
+
+    Then `later` is the event that brought that text, in which the words of `earlier` no longer stand.
+    """
 
     kind: Literal["entries_linked"] = "entries_linked"
     later: EventId
     earlier: EventId
-    relation: Literal["repeats", "ends"]
+    relation: Literal["repeats", "ends", "drops"]
 
 
 class LinkAnswered(Event):
