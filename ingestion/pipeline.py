@@ -3,7 +3,7 @@
 `_run_import` is the whole path of a file, and `ingestion.steps` has the details of each step.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
-Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `serving.workers.text_queue`.
+Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `ingestion.reading.queue`.
 """
 
 import hashlib

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
+from actors.profile.rereading import FoldedEntries
 from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
 from ingestion.steps.stores import IngestionStores
@@ -32,10 +33,13 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         journal=adapters.journal,
         open_queue=partial(TextQueue, adapters.postgres),
         clock=adapters.clock,
-        wordpieces=_load_tokenizer().offsets,
+        wordpieces=lambda text: _load_tokenizer().offsets(text),  # Reading the queue needs no tokenizer.
         limit_bytes=settings.serve.max_upload_mb * 1024 * 1024,
         has_llm=has_llm,
         fold_entries=_fold_entries,
+        fold_profile=FoldedEntries,
+        schedule_names=adapters.names.schedule,
+        keeps_names=settings.ingestion.entities and not settings.has_gemini,
         tries=settings.ingestion.tries,
         retry_s=settings.ingestion.retry_s,
         ocr_languages=settings.ingestion.ocr_languages,

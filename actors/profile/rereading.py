@@ -7,8 +7,27 @@ from actors.profile.citations import spans_overlap
 from actors.profile.corrections import build_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import contradicts
-from parley.journal import NewEvent
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
+from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement
+from parley.profile.extraction import Author
+
+
+class FoldedEntries:
+    """What some of an author's events state. It implements the import's `KnownEntries`."""
+
+    def __init__(self, author: Author, events: Sequence[StoredEvent]) -> None:
+        self._fold = ProfileFold(author.uid, author.name, author.timezone)
+        self._fold.read(select(events, PreferenceStated, Corrected, Retracted, Forgotten))
+        self.statements = self._fold.statements
+
+    def merge(self, old: Mapping[str, Statement], found: Sequence[Statement]) -> tuple[list[Statement], list[str]]:
+        """Apply `merge_readings`, keeping the entries that the author has corrected."""
+        return merge_readings(old, found, self._fold.state.corrected)
+
+    def hide_successors(self, found: Sequence[Statement], now: datetime) -> Iterator[NewEvent]:
+        """Apply `hide_successors` to these entries."""
+        return hide_successors(found, self._fold, now)
 
 
 def merge_readings(

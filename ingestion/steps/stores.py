@@ -1,27 +1,35 @@
 """What every step of an import depends on."""
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from ingestion.events.chunking import Wordpieces
 from ingestion.events.statements import FoldEntries
 from ingestion.parsers.base import DEFAULT_OCR_LANGUAGES, DEFAULT_SPEECH_MODEL, ParseOptions
+from ingestion.ports import KnownEntries
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.file_queries import FileQueries
 from memory.journal.registry import Registry
 from memory.journal.text_queue import TextQueue
+from parley.journal import StoredEvent
 from parley.people import Person
 from parley.ports import Clock
+from parley.profile.extraction import Author
 
 MAX_ATTEMPTS = 5
 
 
 @dataclass(frozen=True)
 class IngestionStores:
-    """The stores, models and limits that the pipeline depends on."""
+    """The stores, models and limits that the pipeline and the reading of texts depend on.
+
+    Attributes:
+        schedule_names: Has the named entities in a person's texts found in the background.
+        keeps_names: Whether the names that extraction finds are journaled as named entities.
+    """
 
     documents: DocumentStore
     originals: OriginalStore
@@ -33,6 +41,9 @@ class IngestionStores:
     limit_bytes: int
     has_llm: bool
     fold_entries: FoldEntries
+    fold_profile: Callable[[Author, Sequence[StoredEvent]], KnownEntries]
+    schedule_names: Callable[[str], Awaitable[None]]
+    keeps_names: bool
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
     ocr_languages: str = DEFAULT_OCR_LANGUAGES

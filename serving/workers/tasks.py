@@ -19,6 +19,7 @@ from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
+from ingestion.reading.queue import QueueReader
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
@@ -53,7 +54,7 @@ from serving.workers.periodic import (
 )
 from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
-from serving.workers.text_queue import QueueReader
+from serving.workers.text_queue import HostedTwin
 
 log = logging.getLogger(__name__)
 
@@ -142,8 +143,8 @@ class Dispatcher:
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
         """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
-        reader = QueueReader(self._adapters, person, model)
-        twin = self._twins.twin(person)
+        reader = QueueReader(build_ingestion_stores(self._adapters), person, model)
+        twin = HostedTwin(self._twins.twin(person))
         if model is None:
             return await reader.read_messages(twin) or await self._pool.run(_read_files_offline, person)
 
@@ -161,7 +162,7 @@ class Dispatcher:
         documents = self._adapters.documents
         try:
             with bind_cause(Cause(person, is_import=True)):
-                has_next_step = await reader.read_files(self._twins.twin(person))
+                has_next_step = await reader.read_files(HostedTwin(self._twins.twin(person)))
         except LlmOverBudget:
             await documents.report_allowance(person, is_spent=True)
             raise
@@ -225,7 +226,7 @@ async def _import_files(adapters: Adapters, files: list[FileKey], has_llm: bool)
 
 async def _read_files_offline(adapters: Adapters, person: str) -> bool:
     """Read a batch of a person's imported text without an LLM. Return whether there was one."""
-    return await QueueReader(adapters, person, None).read_files()
+    return await QueueReader(build_ingestion_stores(adapters), person, None).read_files()
 
 
 async def _tag_mentions(adapters: Adapters, person: str, has_llm: bool) -> bool:

@@ -5,14 +5,14 @@ from typing import Any
 
 from actors.dependencies import Principal
 from actors.twin import Twin
+from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.entries import Statement
-from serving.workers.text_queue import QueueReader
+from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction
-from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness
 
 
@@ -61,7 +61,9 @@ async def receive(
 
 async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
     twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
-    return await QueueReader(harness.adapters, uid, model).read_files(make_handle(twin) if model else None)
+    return await QueueReader(build_ingestion_stores(harness.adapters), uid, model).read_files(
+        twin.memory if model else None
+    )
 
 
 async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:

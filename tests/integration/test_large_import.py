@@ -104,9 +104,9 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 200)
     monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
     monkeypatch.setattr("memory.journal.reading_choice.LARGE_IMPORT_CHARS", 300)
-    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 1)
-    monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
-    monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 1)
+    monkeypatch.setattr("ingestion.reading.queue._OFFLINE_BATCH_CHARS", 1)
+    monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     postgres = harness.adapters.postgres
     twin = await harness.activate(uid, is_importing=harness.adapters.documents.has_unfinished_import)
@@ -137,7 +137,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     model = ScriptedExtraction()
     await owner.upload(HISTORY, model)
     [size] = (await owner.queue.measure("waiting")).values()
-    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", size.chars - 1)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", size.chars - 1)
     await owner.finish(model)
     assert sorted(list_sent(model), key=len) == [[OLDEST], [*FILLER, RECENT]]  # Both are sent at once.
 

@@ -81,7 +81,7 @@ async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
     monkeypatch.setattr(ProviderModel, "complete", rig.complete)
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))
     monkeypatch.setattr("serving.workers.pool.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
-    monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 120)
+    monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 120)
     monkeypatch.setattr(Directory, "twin", lambda _, uid: make_handle(harness.twins[uid]))
     yield rig
     await rig.adapters.llm.close()

@@ -83,7 +83,7 @@ async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None
 
 
 async def test_continues_after_an_outage(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 1)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 1)
     await owner.import_offline("export", SUSHI, OPERA)
     with pytest.raises(LlmUnavailable):
         await owner.reread(ScriptedExtraction([FINDS_OPERA], LlmUnavailable("It is down.")))

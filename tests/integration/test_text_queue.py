@@ -16,6 +16,7 @@ import pytest_asyncio
 from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
+from ingestion.reading.queue import QueueReader
 from ingestion.replacements.store import ReplacementStore
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import TextQueue
@@ -40,7 +41,6 @@ from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
 from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
-from serving.workers.text_queue import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -126,11 +126,13 @@ class Writer(Owner):
         await self.harness.project_everything()
 
     async def step(self) -> None:
-        await QueueReader(self.harness.adapters, self.uid, self.model).read_files(make_handle(self.twin))
+        await QueueReader(build_ingestion_stores(self.harness.adapters), self.uid, self.model).read_files(
+            self.twin.memory
+        )
 
     async def drain(self, *, has_llm: bool = True) -> None:
-        reader = QueueReader(self.harness.adapters, self.uid, self.model if has_llm else None)
-        twin = make_handle(self.twin)
+        reader = QueueReader(build_ingestion_stores(self.harness.adapters), self.uid, self.model if has_llm else None)
+        twin = self.twin.memory
         while await reader.read_messages(twin) or await reader.read_files(twin if has_llm else None):
             pass
         await self.harness.project_everything()
@@ -172,7 +174,7 @@ async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
 
 @pytest.fixture
 async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Writer:
-    monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
+    monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)
     return await create_writer(harness, FlakyModel())
 
 
@@ -267,8 +269,8 @@ async def test_a_refused_sentence_stays_aside_alone_until_it_is_accepted(ana: Wr
 async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     ana: Writer, form: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 2000)
-    monkeypatch.setattr("serving.workers.text_queue.PARALLEL_BATCHES", 1)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 2000)
+    monkeypatch.setattr("ingestion.reading.queue.PARALLEL_BATCHES", 1)
     ana.model.error = LlmRefusal("It refused.")
     await ana.write(form, SUSHI, *FILLER)
     await ana.drain()
@@ -407,7 +409,7 @@ async def test_a_batch_is_kept_although_another_meets_an_outage(ana: Writer) -> 
 
 async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("memory.journal.text_queue.LARGE_IMPORT_CHARS", 500)
-    monkeypatch.setattr("serving.workers.text_queue.PARALLEL_BATCHES", 1)
+    monkeypatch.setattr("ingestion.reading.queue.PARALLEL_BATCHES", 1)
     await ana.upload("note", *FILLER)
     await ana.upload("export", JAZZ)
     await ana.step()
@@ -474,7 +476,7 @@ async def test_an_edit_does_not_bring_back_a_forgotten_entry(ana: Writer) -> Non
 
 
 async def test_a_file_that_hangs_does_not_hold_up_the_next(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("serving.workers.text_queue._SLOW_STEP_S", 0.01)
+    monkeypatch.setattr("ingestion.reading.queue._SLOW_STEP_S", 0.01)
     complete = ana.model.complete
     next_is_sent = asyncio.Event()
 
@@ -610,7 +612,9 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
         for writer in writers:
             await writer.write("posts", SUSHI)
             jobs.create_task(
-                QueueReader(harness.adapters, writer.uid, writer.model).read_messages(make_handle(writer.twin))
+                QueueReader(build_ingestion_stores(harness.adapters), writer.uid, writer.model).read_messages(
+                    writer.twin.memory
+                )
             )
         await all_blocked.wait()
         for writer in writers:

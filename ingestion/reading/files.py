@@ -1,0 +1,301 @@
+"""Read a batch of a person's imported texts into entries, and journal them.
+
+A file's text comes from the journal, so what was forgotten or erased meanwhile is not sent. Its statements are
+journaled together with the queue's progress, under the import's transaction ID, so that erasure treats them as part
+of the upload.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence, Set
+from datetime import datetime
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from ingestion.events.authorship import add_doubt
+from ingestion.events.claims import ClaimHistory
+from ingestion.events.edits import extract_changes, find_edits
+from ingestion.events.mentions import build_name_events
+from ingestion.events.statements import read_offline
+from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
+from ingestion.events.upload import UploadContext, build_event
+from ingestion.events.versions import hash_parts
+from ingestion.extraction.job import build_extractor
+from ingestion.extraction.llm import trim_context
+from ingestion.ports import KnownEntries, ReadingTwin
+from ingestion.replacements.store import ReplacementStore
+from ingestion.steps.editing import load_earlier_versions
+from ingestion.steps.stores import IngestionStores
+from memory.journal.events import EventQuery
+from memory.journal.file_queries import FileQueries
+from memory.journal.text_queue import READ_TEXT_TASK, QueuedFile, QueuedText, TextState
+from parley.errors import SyncError
+from parley.events.project import SentencesWithheld
+from parley.events.twin import PreferenceStated, Retracted
+from parley.identity import project_address, twin_address
+from parley.journal import NewEvent
+from parley.people import Person
+from parley.ports import ChatModel
+from parley.profile.entries import Statement
+from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.profile.withheld import fingerprint_statements
+from parley.system.log import bind_scope
+
+BAD_PASSAGE = "The LLM refused a passage, or gave no usable answer about it in time. The rest was read."
+
+type Batch = Sequence[QueuedText]
+
+
+class FileReader:
+    """Extracts entries from the queued texts of one person's files, and journals them.
+
+    Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran.
+    """
+
+    def __init__(self, stores: IngestionStores, person: Person, model: ChatModel | None) -> None:
+        self._stores = stores
+        self._has_llm = model is not None
+        self._extractor = build_extractor(model)
+        self._author = Author.model_validate(dict(person), extra="ignore")
+        self._queue = stores.open_queue(person.uid)
+        self._stream = twin_address(person.uid)
+        self._history = stores.open_history(person.uid)
+
+    async def read(self, twin: ReadingTwin | None, batch: Sequence[QueuedText]) -> None:
+        """Extract entries from a batch of texts and journal them, offline if there is no `twin`. Raises LlmError.
+
+        The upload of the newest text shows the cost and any caution.
+        """
+        texts = await self._load(batch)
+        if not texts:
+            return
+
+        sources = list(self._list_sources(texts))
+        if self._has_llm and batch[0].is_of_large_import:
+            sources = list(map(trim_context, sources))
+            await self._stores.schedule_names(self._author.uid)  # A worker can find named entities meanwhile.
+
+        projects = await self._stores.registry.list_person_projects(self._author.uid)
+        author = self._author.replace(projects=[(project.id, project.title) for project in projects])
+
+        with bind_scope(transaction=texts[-1].stored.transaction_id):
+            if twin:
+                known = await twin.list_adjusted_entries()
+                documents = {text.sha256 for text in texts if text.source.part}
+                edits = await find_edits(texts, await load_earlier_versions(self._queue, self._history, documents))
+                extraction = await extract_changes(self._extractor, sources, edits, author, known)
+            else:
+                newest = max(source.written_at for source in sources)
+                is_bulk = any(text.is_bulk for text in texts)
+                is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
+                sources = [source.replace(ahead_of_history=is_ahead) for source in sources]
+                extraction = await read_offline(sources, author, self._history, self._stores.fold_entries)
+
+        if extraction.doubts:
+            extraction = await self._ask_about_authors(texts, extraction)
+        if extraction.cautions:
+            for file in await self._queue.list_files([texts[-1].id]):
+                await self._stores.documents.report_cautions(file, extraction.cautions)
+
+        failed = {texts[found.source].id for found in extraction.statements if found.statement.is_set_aside}
+        await write_dead_letters(
+            self._stores, self._author.uid, [text for text in batch if text.id in failed], BAD_PASSAGE
+        )
+        await self._commit(batch, texts, extraction, failed)
+
+    async def set_aside(self, failed: Sequence[QueuedText]) -> None:
+        """Put texts of one file on the person's list of unread text."""
+        texts = await self._load(failed)
+        extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
+        await self._commit(failed, texts, extraction, {text.id for text in texts})
+
+    async def _ask_about_authors(self, texts: Sequence[StoredText], extraction: Extraction) -> Extraction:
+        """Ask the person about the documents whose author the LLM is unsure of, and keep only those as doubts.
+
+        Where a format or the person has named the author already, there is nothing to ask, and they get a caution.
+        """
+        documents = self._stores.documents
+        uid = self._author.uid
+        asked: dict[int, Sequence[str]] = {}
+        for index, names in extraction.doubts.items():
+            sha256 = texts[index].sha256
+            speakers = await documents.find_speakers(uid, sha256)
+            if speakers and texts[index].source.part and not speakers.is_answered:
+                await documents.ask_about_speakers(uid, sha256, add_doubt(speakers, names, self._author))
+                asked[index] = names
+
+        if len(asked) < len(extraction.doubts):
+            return extraction.replace(doubts=asked)
+        return extraction.replace(cautions=extraction.cautions - {"unclear_author"})
+
+    async def _load(self, batch: Sequence[QueuedText]) -> list[StoredText]:
+        """Load a batch's texts from the journal. Mark those gone as replaced."""
+        ids = {queued.id for queued in batch}
+        events = await self._history.read_claims(keys=await self._queue.list_keys(ids))
+        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._stores.clock.now()))
+        if gone := ids.difference(text.id for text in texts):
+            await self._queue.mark(gone, "replaced")
+        return texts
+
+    def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
+        """Yield each text as the extractor's input, with its project and a number for its file."""
+        numbers: dict[str, int] = {}
+        for text in texts:
+            number = numbers.setdefault(text.sha256, len(numbers))
+            yield text.source.mark_imported(self._stores.clock.now()).replace(
+                file=number, project=text.stored.event.project
+            )
+
+    async def _commit(
+        self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, failed: Set[str]
+    ) -> None:
+        """Journal the statements extracted from the `queued` texts, in one commit for all files of an upload.
+
+        The same commit records that they are read, or set aside if their IDs are among the `failed`.
+        """
+        found: dict[StoredText, list[ExtractedStatement]] = {text: [] for text in texts}
+        for extracted in extraction.statements:
+            found[texts[extracted.source]].append(extracted)
+
+        by_upload: defaultdict[str, list[QueuedFile]] = defaultdict(list)  # A connection has many uploads.
+        for file in await self._queue.list_files({text.id for text in texts}):
+            by_upload[file.transaction_id].append(file)
+
+        unclear = {texts[index].sha256 for index in extraction.doubts}
+        for files in by_upload.values():
+            hashes = {file.sha256 for file in files}
+            of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
+            await self._commit_upload(
+                files, of_upload, extraction.names, failed, unclear, is_rereading=queued[0].state == "again"
+            )
+
+    async def _commit_upload(
+        self,
+        files: Sequence[QueuedFile],
+        found: Mapping[StoredText, Sequence[ExtractedStatement]],
+        names: Mapping[str, str],
+        failed: Set[str],
+        unclear: Set[str],
+        *,
+        is_rereading: bool,
+    ) -> None:
+        """Journal what was `found` in some files of one upload, merged with what the person has changed meanwhile.
+
+        The files whose author is `unclear`, named by SHA-256, are not shared: nobody has judged what is private there.
+        """
+        stores = self._stores
+        uid = self._author.uid
+        now = stores.clock.now()
+        project = files[0].project
+        transaction = files[0].transaction_id
+
+        may_share = project in await stores.registry.get_memberships(uid)
+        fields = {"person": self._author, "size": 0, "project": project if may_share else None}
+        uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
+        uploads |= {sha256: uploads[sha256].replace(project=None) for sha256 in uploads.keys() & unclear}
+        ids = {text.id for text in found}
+        keys = await self._queue.list_keys(ids)
+
+        named = build_name_events([text.stored for text in found], names) if stores.keeps_names else []
+
+        async def plan(query: EventQuery) -> list[NewEvent]:
+            """Return the events to append, given the journal as it is under the stream's lock.
+
+            Raises a retryable SyncError if some of the text was forgotten or erased meanwhile.
+            """
+            statements = [extracted.statement for of_text in found.values() for extracted in of_text]
+            sources = [text.source for text in found]
+            events = await FileQueries(query, uid).read_claims(statements, sources, keys)
+            claims = ClaimHistory(self._author, events, now)
+            current = rebuild_texts(events, ids, claims)
+            if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
+                raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
+
+            stated = {text: text.list_statements(extracted, claims) for text, extracted in found.items()}
+            update = _ProfileUpdate(stores.fold_profile(self._author, events), claims, project, uploads, now)
+            return [*update.merge(stated, failed, is_rereading=is_rereading), *claims.build_silencing_events(), *named]
+
+        read = None if self._has_llm else "offline"
+        states: dict[str, TextState | None] = {id: "failed" if id in failed else read for id in ids}
+        finish = partial(self._queue.finish, files, states)
+        await stores.journal.transact(self._stream, plan, transaction, finish)
+
+        replacements = ReplacementStore(stores.journal, uid, ZoneInfo(self._author.timezone), now)
+        for calendar in {text.sha256 for text in found if text.is_calendar_note}:
+            await replacements.link_file(calendar, transaction)  # An earlier export keeps the entries that it repeats.
+
+
+class _ProfileUpdate:
+    """Builds the events for what was found in files that were given to one `project`. `uploads` has them by SHA-256."""
+
+    def __init__(
+        self,
+        known: KnownEntries,
+        claims: ClaimHistory,
+        project: str | None,
+        uploads: Mapping[str, UploadContext],
+        now: datetime,
+    ) -> None:
+        self._known = known
+        self._claims = claims
+        self._project = project
+        self._uploads = uploads
+        self._now = now
+        self._index = StatementIndex(known.statements)
+
+    def merge(
+        self, found: Mapping[StoredText, Sequence[Statement]], failed: Set[str], *, is_rereading: bool
+    ) -> Iterator[NewEvent]:
+        """Yield the events that add each text's new statements, and retract the earlier ones that they replace.
+
+        Further events share the text with the file's project, and keep its private sentences from it.
+
+        Args:
+            failed: The IDs of the texts that are set aside. They are shared once all of their words are read.
+            is_rereading: Whether the texts were read offline before, so that their project already has its copies.
+        """
+        for text, statements in found.items():
+            upload = self._uploads[text.sha256]
+            old = text.select_own(self._index)
+            added, retracted = self._known.merge(old, statements)
+            if any(statement.private for statement in statements):
+                yield from self._known.hide_successors(statements, self._now)
+
+            for statement in added:
+                new = text.build_event(statement, upload)
+                yield new
+                if statement.private and not statement.is_set_aside and self._project and (old or is_rereading):
+                    yield self._withhold(new, upload.person.uid, self._project)
+
+            if retracted:
+                key = f"retracted:reread:{hash_parts(*retracted)}"
+                yield build_event(upload.person, key, self._now, Retracted(ids=tuple(retracted)))
+
+            stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
+            if not is_rereading and text.id not in failed:
+                withheld = [statement for statement in stated if statement.private]
+                yield from text.build_project_copies(upload, withheld, self._claims)
+
+    def _withhold(self, stated: NewEvent[PreferenceStated], person: str, project: str) -> NewEvent:
+        """Build the event that hides a private statement's sentences from a project.
+
+        The project has had a copy of the sentence since it was read offline.
+        """
+        fingerprints = tuple(sorted(fingerprint_statements([stated.event.statement])))
+        event = SentencesWithheld(person=person, cause=str(stated.id), fingerprints=fingerprints)
+        return NewEvent(
+            stream=project_address(project), key=f"correction:{stated.id}", occurred_at=self._now, event=event
+        )
+
+
+async def write_dead_letters(stores: IngestionStores, person: str, failed: Batch, reason: str) -> None:
+    """Record that texts could not be read. Each file has one dead letter, and all messages share one."""
+    if not failed:
+        return
+
+    write = partial(
+        stores.documents.dead_letter_job, READ_TEXT_TASK, person=person, code="unread", reason=reason, attempts=1
+    )
+    if failed[0].sha256 is None:
+        await write({"person": person}, source="messages", name="Messages")
+    for file in await stores.open_queue(person).list_files([text.id for text in failed]):
+        await write({"person": person, "upload": file.upload, "place": file.place}, source=file.source, name=file.name)
