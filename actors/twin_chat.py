@@ -57,8 +57,8 @@ from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.records import Evidence, Memory
+from parley.schedule import DateRange
 from parley.text.quotation import split_by_author
-from parley.text.temporal.date_forms import DateRange
 from parley.text.words import split_words
 
 log = logging.getLogger(__name__)

@@ -8,6 +8,7 @@ from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies
 from actors.profile.citations import PROJECT
 from actors.profile.disclosure import DisclosurePolicy
 from graph.ontology import Relation
+from ingestion.parsers.blocks import BlockKind, split_blocks
 from memory.retrieval.keyword_index import extract_terms
 from parley.context import ContextCitation
 from parley.errors import RequestError, RetrievalError, SyncError
@@ -22,7 +23,7 @@ from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import name_or_default
-from parley.text.sentences import BlockKind, split_blocks, split_sentences
+from parley.text.sentences import split_sentences
 
 _MAX_MESSAGES = 8
 _MAX_POSTS = 20

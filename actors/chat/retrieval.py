@@ -29,8 +29,8 @@ from parley.identity import derive_id, person_group, project_group
 from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
+from parley.schedule import DateRange
 from parley.text.credentials import has_credentials
-from parley.text.temporal.date_forms import DateRange
 
 log = logging.getLogger(__name__)
 

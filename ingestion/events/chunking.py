@@ -11,6 +11,7 @@ from pydantic import Field
 from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.spans import overlaps
+from ingestion.parsers.blocks import BlockKind, split_blocks
 from memory.encoders.tokenizer import count_tokens
 from parley.events.base import ByteRange
 from parley.events.imports import AttributedPassage
@@ -18,7 +19,7 @@ from parley.profile.extraction import Author, SourceText
 from parley.records import Value
 from parley.text.encoded import find_encoded_data
 from parley.text.quotation import split_by_author
-from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
+from parley.text.sentences import ByteOffsets, split_sentences
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]

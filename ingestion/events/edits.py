@@ -17,13 +17,14 @@ from ingestion.events.stored_texts import StoredText, join_chunks
 from ingestion.events.versions import get_file_hash
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.spans import CharSpan
+from ingestion.parsers.blocks import Block, BlockKind, split_blocks
+from ingestion.parsers.dates.written_dates import find_header_date
 from parley.events.imports import ChunkImported, EntitiesFound
 from parley.events.twin import PreferenceStated, Retracted
 from parley.journal import StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
-from parley.text.sentences import Block, BlockKind, ByteOffsets, split_blocks
-from parley.text.temporal.written_dates import find_header_date
+from parley.text.sentences import ByteOffsets
 
 
 @dataclass

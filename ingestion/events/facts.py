@@ -8,12 +8,12 @@ from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_preference_event, shorten_key
 from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.parsers.base import ParsedDocument, StructuredFact
+from ingestion.parsers.dates.written_dates import to_aware_datetime
 from parley.events.imports import NEVER, Revision
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Preference
 from parley.records import Span
-from parley.text.temporal.written_dates import to_aware_datetime
 
 
 def build_fact_versions(

@@ -16,12 +16,12 @@ from ingestion.events.upload import UploadContext, build_event
 from ingestion.extraction.privacy import find_private_spans
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
+from ingestion.parsers.dates.written_dates import to_aware_datetime
 from memory.journal.uploads import FileContents
 from parley.events.base import ByteRange
 from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported
 from parley.journal import NewEvent, select_events
 from parley.text.sentences import ByteOffsets
-from parley.text.temporal.written_dates import to_aware_datetime
 
 _UNATTRIBUTED_TABLE = (
     "No row of this table is known to be yours, so it is only searchable. "

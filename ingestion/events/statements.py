@@ -8,6 +8,7 @@ from ingestion.events.chunking import find_page
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.base import CalendarNote, ParsedDocument
+from ingestion.parsers.dates.written_dates import to_aware_datetime
 from memory.journal.file_queries import FileQueries
 from offline.extraction.extractor import link_endings
 from parley.events.imports import NoteRange
@@ -20,7 +21,6 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.text.quotation import FIRST_PERSON
-from parley.text.temporal.written_dates import to_aware_datetime
 
 _NOTE_CONTEXT = "A note on one calendar event"
 

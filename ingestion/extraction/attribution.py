@@ -15,11 +15,11 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans
+from ingestion.parsers.blocks import Block, BlockKind, split_blocks
 from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
 from ingestion.speakers.turns import find_turns, has_narrator
 from parley.profile.extraction import Author
 from parley.text.quotation import FIRST_PERSON
-from parley.text.sentences import Block, BlockKind, split_blocks
 from parley.text.words import load_given_names, split_words
 
 _LINE = re.compile(r"^(?=.*\d)[^\n]{4,130}$", re.MULTILINE)

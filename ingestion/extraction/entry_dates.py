@@ -4,9 +4,9 @@ from datetime import date, datetime, timedelta
 
 from ingestion.extraction.attribution import find_posts
 from ingestion.extraction.spans import flatten
-from parley.text.sentences import Block, BlockKind, split_blocks
-from parley.text.temporal.month_names import parse_foreign_date
-from parley.text.temporal.written_dates import (
+from ingestion.parsers.blocks import Block, BlockKind, split_blocks
+from ingestion.parsers.dates.month_names import parse_foreign_date
+from ingestion.parsers.dates.written_dates import (
     find_dates,
     find_heading_date,
     parse_entry_heading,

@@ -19,6 +19,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, OnErrorOmit, SkipValidation, TypeAdapter
 
 from ingestion.extraction.prompts import EMPTY_PERIOD, QUOTE_NOT_FOUND, REASON_NOT_FOUND
+from ingestion.parsers.blocks import split_blocks
 from parley.errors import RequestError
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
@@ -37,7 +38,7 @@ from parley.profile.values import ProfileValue, ValueClaim
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
 from parley.text.credentials import has_credentials, mask_secrets
-from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
+from parley.text.sentences import ByteOffsets, split_sentences
 
 _MAX_EXPANSION_CHARS = 500
 _NEVER_LIMITS = ("like", "dislike", "agree", "disagree", "skill", "offer", "knowledge", "relation", "fact")

@@ -10,12 +10,13 @@ from collections.abc import Awaitable, Callable, Sequence
 from typing import NamedTuple
 
 from ingestion.extraction.grounding import GroundedBatch, Segment
+from ingestion.parsers.blocks import split_blocks
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
 from parley.llm.masking import cut_excerpt
 from parley.llm.provider_errors import is_unanswered
 from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.system.concurrency import bind_variable
-from parley.text.sentences import split_blocks, split_sentences
+from parley.text.sentences import split_sentences
 
 log = logging.getLogger(__name__)
 

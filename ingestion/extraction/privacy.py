@@ -9,10 +9,11 @@ from functools import cached_property, lru_cache
 
 from ingestion.extraction import privacy_patterns as patterns
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans, overlaps
+from ingestion.parsers.blocks import Block, BlockKind, split_blocks
 from parley.profile.entries import Statement
 from parley.text.credentials import find_credentials
 from parley.text.quotation import QUOTATION
-from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
+from parley.text.sentences import split_sentences
 
 _MAX_SENTENCE_CHARS = 3_000
 _MAX_REQUEST_CHARS = 90

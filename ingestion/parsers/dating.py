@@ -12,7 +12,7 @@ from ingestion.parsers.base import (
     ParseOptions,
 )
 from ingestion.parsers.chats.messages import MIN_TIMESTAMP, parse_iso_time
-from parley.text.temporal.written_dates import Moment, find_dates
+from ingestion.parsers.dates.written_dates import Moment, find_dates
 
 _ZOOM_RECORDING = re.compile(r"GMT(\d{8})-(\d{6})")
 _YEAR_FIRST = re.compile(r"(?<![\da-f])(\d{4})([-./ ]?)(\d\d)\2(\d\d)(?![\da-f])")  # not within a hexadecimal ID

@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from memory.retrieval.query import has_name
 from parley.records import Memory
-from parley.text.temporal.date_forms import DateRange
+from parley.schedule import DateRange
 
 type Days = NDArray[np.intp]
 """The ordinals of the days on which memories were written, or `UNDATED`."""

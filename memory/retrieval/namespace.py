@@ -14,7 +14,8 @@ from numpy.typing import NDArray
 
 from memory.retrieval.catalogue import UNDATED, Catalogue, read_title
 from memory.retrieval.keyword_index import KeywordIndex, Scores, take_best, tokenize
-from memory.retrieval.query import find_names, find_people, find_periods, find_subjects, strip_names, to_first_person
+from memory.retrieval.periods import TIME_WORD, find_periods
+from memory.retrieval.query import find_names, find_people, find_subjects, strip_names, to_first_person
 from memory.retrieval.ranking import (
     Terms,
     match_words,
@@ -26,8 +27,7 @@ from memory.retrieval.ranking import (
 from memory.retrieval.windows import Session, find_session, read_day, sort_messages
 from parley.ports import MemoryStore
 from parley.records import Memory
-from parley.text.temporal.date_forms import DateRange
-from parley.text.temporal.dates import TIME_WORD
+from parley.schedule import DateRange
 
 type _Mask = NDArray[np.bool_]
 

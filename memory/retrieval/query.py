@@ -6,12 +6,9 @@ the question is rewritten.
 
 import re
 from collections.abc import Iterable, Sequence
-from datetime import date, timedelta
 from functools import lru_cache
 
 from memory.retrieval.keyword_index import tokenize
-from parley.text.temporal.date_forms import DateRange
-from parley.text.temporal.dates import take_dates
 from parley.text.words import SEARCH_STOP_WORDS
 
 _SECOND_PERSON = {"you": "I", "your": "my", "yours": "mine", "yourself": "myself"}
@@ -77,21 +74,6 @@ def has_name(text: str, name: str) -> bool:
     """Return whether a text has all the words of a name, in any order and letter case."""
     words = set(tokenize(name))
     return bool(words) and words.issubset(tokenize(text))
-
-
-def find_periods(question: str, today: date) -> list[DateRange]:
-    """Return the periods that a question names, each in the latest year that fits.
-
-    During January, "in January" may mean last year's too.
-    """
-    periods, _ = take_dates(question.lower(), today, "latest")
-    unfinished = {(first.month, first.day) for first, last in periods if last > today}
-    if not unfinished:
-        return periods
-
-    last_month = today.replace(day=1) - timedelta(days=1)
-    earlier, _ = take_dates(question.lower(), last_month, "latest")
-    return periods + [period for period in earlier if (period.first.month, period.first.day) in unfinished]
 
 
 def find_subjects(question: str, owner_names: Sequence[str], speakers: Sequence[str]) -> set[str]:

@@ -11,9 +11,9 @@ import numpy as np
 
 from memory.retrieval.catalogue import UNDATED, Days
 from memory.retrieval.keyword_index import KeywordIndex, Scores, take_best
+from memory.retrieval.periods import TIME_WORD
 from memory.retrieval.windows import find_session
 from parley.records import Memory
-from parley.text.temporal.dates import TIME_WORD
 
 type Terms = Sequence[tuple[float, set[str]]]
 """For each word of a query, its weight and the IDs of the memories that have it."""

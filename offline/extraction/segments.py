@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
 from ingestion.extraction.fields import FormField, find_field, is_field
 from ingestion.extraction.spans import blank_spans, flatten
+from ingestion.parsers.blocks import Block, BlockKind, split_blocks
 from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
 from offline.extraction.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in
 from offline.extraction.sentences import read_sentence
@@ -26,7 +27,7 @@ from offline.extraction.values import (
     read_limits,
 )
 from parley.profile.extraction import Author, SourceText
-from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
+from parley.text.sentences import split_sentences
 from parley.text.words import split_words
 
 _NOT_ASSERTED = re.compile(

@@ -6,8 +6,9 @@ from datetime import date
 
 from ingestion.extraction.fields import is_field
 from ingestion.extraction.spans import CharSpan, blank_spans
-from parley.text.sentences import split_blocks, split_sentences
-from parley.text.temporal.written_dates import parse_leading_date
+from ingestion.parsers.blocks import split_blocks
+from ingestion.parsers.dates.written_dates import parse_leading_date
+from parley.text.sentences import split_sentences
 
 
 def find_unread(text: str, understood: Iterable[CharSpan], today: date) -> Iterator[CharSpan]:

@@ -11,9 +11,9 @@ from babel import Locale, UnknownLocaleError
 
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.text.prices import parse_prices
+from offline.text.temporal.hours import CLOCK
 from parley.issues.request import MAX_LABEL_LENGTH, OptionRequest
 from parley.text.locale import MONTH, WEEKDAYS, date_word, join_patterns
-from parley.text.temporal.hours import CLOCK
 from parley.text.words import split_words
 from parley.text.zone_names import find_territory
 

@@ -10,9 +10,9 @@ from offline.questions.lists import OR, ListItem, has_alternatives, remove, sear
 from offline.questions.times import is_qualifier, is_time, read_time, share_month
 from offline.text.numerals import parse_count
 from offline.text.prices import parse_prices
+from offline.text.temporal.zones import remove_zones
 from offline.text.times import TimePattern
 from parley.text.locale import MONTH, WEEKDAY
-from parley.text.temporal.zones import remove_zones
 from parley.text.words import STOP_WORDS
 
 type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]

@@ -53,6 +53,7 @@ from offline.questions.times import (
 from offline.text.durations import parse_minutes
 from offline.text.foods import DIET, find_foods
 from offline.text.prices import parse_prices
+from offline.text.temporal.zones import find_zones, remove_zones
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
@@ -61,7 +62,6 @@ from parley.issues.request import IssueRequest
 from parley.options import Candidate
 from parley.schedule import Period
 from parley.text.detect import detect_language
-from parley.text.temporal.zones import find_zones, remove_zones
 from parley.text.words import split_words
 
 _RESTRICTS = (

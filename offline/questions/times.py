@@ -10,6 +10,7 @@ from typing import NamedTuple
 from dateutil.relativedelta import relativedelta
 from dateutil.tz import datetime_exists
 
+from ingestion.parsers.dates.date_forms import NUMBER
 from negotiation.shared.parsing.given import MAX_DURATION
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.issues import Hours, TimeWindow, When
@@ -17,13 +18,12 @@ from offline.questions.lists import ListItem, remove, search, split
 from offline.text.durations import parse_minutes, remove_durations
 from offline.text.numerals import parse_count
 from offline.text.prices import remove_prices
+from offline.text.temporal.hours import CLOCK, DAY_MINUTES, find_clock_times
+from offline.text.temporal.zones import ZoneMention, find_zones, remove_zones
 from offline.text.times import TimePattern, parse_time_pattern, place_pattern
 from parley.options import Candidate
-from parley.schedule import DEFAULT_MINUTES, Interval, Recurrence, start_series, to_time
+from parley.schedule import DEFAULT_MINUTES, DateRange, Interval, Recurrence, start_series, to_time
 from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, date_word, get_locale, join_locales, join_patterns
-from parley.text.temporal.date_forms import NUMBER, DateRange
-from parley.text.temporal.hours import CLOCK, DAY_MINUTES, find_clock_times
-from parley.text.temporal.zones import ZoneMention, find_zones, remove_zones
 from parley.text.zone_names import list_abbreviations, look_up_zone
 
 COUNT = rf"(?:[1-9]\d?|{join_locales(lambda locale: locale.numbers)})"

@@ -8,9 +8,21 @@ from zoneinfo import ZoneInfo
 
 from dateutil.easter import easter
 
+from ingestion.parsers.dates.date_forms import MissingYear
+from ingestion.parsers.dates.weekdays import find_weekdays, take_weekdays
+from offline.text.temporal.dates import take_dates
+from offline.text.temporal.hours import (
+    Minutes,
+    digitise_clock_times,
+    find_clock_times,
+    split_day_compounds,
+    take_parts_of_day,
+)
+from offline.text.temporal.spans import normalise_ranges
 from parley.schedule import (
     DEFAULT_MINUTES,
     WEEKDAY_CODES,
+    DateRange,
     Interval,
     Recurrence,
     make_weekly_rule,
@@ -27,17 +39,6 @@ from parley.text.locale import (
     load_locales,
     look_up_pattern,
 )
-from parley.text.temporal.date_forms import DateRange, MissingYear
-from parley.text.temporal.dates import take_dates
-from parley.text.temporal.hours import (
-    Minutes,
-    digitise_clock_times,
-    find_clock_times,
-    split_day_compounds,
-    take_parts_of_day,
-)
-from parley.text.temporal.spans import normalise_ranges
-from parley.text.temporal.weekdays import find_weekdays, take_weekdays
 from parley.text.words import fold_text, split_words
 
 _SYNONYMS = {"midnight": "24:00", "tonight": "today evening", "weeknight": "weekday evening"}

@@ -13,11 +13,12 @@ from zlib import crc32
 
 from pydantic import Field, NonNegativeInt
 
+from ingestion.parsers.blocks import HASHES, WRAP_WIDTH, Block, BlockKind, split_blocks
 from parley.records import Value
 from parley.text import style_forms
 from parley.text.detect import detect_language
 from parley.text.locale import load_locales
-from parley.text.sentences import HASHES, WRAP_WIDTH, Block, BlockKind, split_blocks, split_sentences
+from parley.text.sentences import split_sentences
 from parley.text.style_forms import SIGN_OFFS, TRAILING_EMOJI
 from parley.text.words import COMPOUND
 

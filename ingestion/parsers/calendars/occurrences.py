@@ -22,7 +22,7 @@ from ingestion.parsers.calendars.recurrence import (
     to_all_day_date,
 )
 from ingestion.parsers.calendars.unreadable import UnreadableEvent
-from parley.text.temporal.written_dates import to_aware_datetime
+from ingestion.parsers.dates.written_dates import to_aware_datetime
 
 BusyStatus = Literal["busy", "free", "unsure"]
 

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.chats.messages import local_to_utc, parse_iso_time
-from parley.text.temporal.month_names import find_cldr_month
+from ingestion.parsers.dates.month_names import find_cldr_month
 
 DateOrder = Literal["dmy", "mdy", "ymd"]
 DATE_ORDERS: tuple[DateOrder, ...] = ("dmy", "mdy", "ymd")

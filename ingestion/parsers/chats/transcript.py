@@ -28,12 +28,12 @@ from ingestion.parsers.chats.timestamps import (
     infer_date_order,
 )
 from ingestion.parsers.chats.zoom import is_reaction, read_reply
+from ingestion.parsers.dates.written_dates import parse_leading_date
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document, report_unnamed
 from ingestion.speakers.labels import Layout
 from ingestion.speakers.turns import GENERATED_LAYOUTS, TextTurn, find_turns, has_narrator, has_unknown_speakers
 from parley.text.sentences import ByteOffsets
-from parley.text.temporal.written_dates import parse_leading_date
 
 _FREE_TEXT_SOURCES = ("text", "office", "pdf", "picture", "website")
 _DAY = re.compile(DAY)

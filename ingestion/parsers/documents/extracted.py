@@ -2,7 +2,7 @@
 
 from ingestion.parsers.assistants import AssistantTextParser
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
-from parley.text.temporal.written_dates import find_header_date
+from ingestion.parsers.dates.written_dates import find_header_date
 
 
 def build_extracted_document(

@@ -19,12 +19,12 @@ from ingestion.parsers.base import (
     clean_line,
 )
 from ingestion.parsers.chats.messages import clean_name, distinguish_namesakes, format_author
+from ingestion.parsers.dates.written_dates import parse_leading_date, to_aware_datetime
 from ingestion.parsers.documents.csv_tables import decode_csv
 from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document
 from ingestion.parsers.ratings import add_ratings, find_layouts, has_ratings, normalize_field
-from parley.text.temporal.written_dates import parse_leading_date, to_aware_datetime
 
 _MAX_ROWS = 20_000
 _MAX_COLUMN_LENGTH = 60

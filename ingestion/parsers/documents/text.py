@@ -6,7 +6,7 @@ import unicodedata
 from pathlib import PurePosixPath
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
-from parley.text.temporal.written_dates import find_header_date
+from ingestion.parsers.dates.written_dates import find_header_date
 
 MARKDOWN_SUFFIXES = frozenset({".md", ".markdown", ".mdown", ".mkd"})
 TEXT_SUFFIXES = frozenset({".txt", ".text", ".org", ".rst", ".adoc"})

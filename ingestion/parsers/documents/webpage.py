@@ -23,9 +23,9 @@ from ingestion.parsers.base import (
     clean_line,
     clean_text,
 )
+from ingestion.parsers.dates.written_dates import Moment, parse_leading_date
 from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, get_meta, is_html, parse_html
 from parley.profile.extraction import Author
-from parley.text.temporal.written_dates import Moment, parse_leading_date
 from parley.text.words import PIECE
 
 _MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are

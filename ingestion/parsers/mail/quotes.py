@@ -11,7 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from ingestion.parsers.chats.messages import remove_quote_marks
-from parley.text.temporal.written_dates import find_dates
+from ingestion.parsers.dates.written_dates import find_dates
 from parley.text.words import LETTERS
 
 QUOTE_PREFIX = ">"

@@ -4,10 +4,10 @@ import re
 from io import BytesIO
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, clean_line
+from ingestion.parsers.dates.written_dates import find_header_date
 from ingestion.parsers.documents.extracted import parse_assistant_chat
 from ingestion.parsers.media import tesseract
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
-from parley.text.temporal.written_dates import find_header_date
 
 _LINKEDIN_MARKERS = (b"/Subject (Resume generated from profile)", b"<dc:description>Resume generated from profile<")
 """Metadata from LinkedIn's "Save to PDF". The profile can be anyone's, so the title is its author."""

@@ -12,13 +12,13 @@ from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from offline.questions.times import find_written_date, list_meanings
 from offline.text.numerals import digitise_counts, digitise_numbers
 from offline.text.prices import parse_prices
+from offline.text.temporal.zones import find_zones
 from parley.attributes import Price
 from parley.issues import Issue
 from parley.issues.base import SubjectIssue
 from parley.issues.request import OptionRequest
 from parley.options import Candidate
 from parley.schedule import Interval
-from parley.text.temporal.zones import find_zones
 from parley.text.words import split_words
 
 

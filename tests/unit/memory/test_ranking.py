@@ -9,7 +9,8 @@ import pytest
 
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.namespace import MemoryQuery, Namespace, deduplicate, is_expired
-from memory.retrieval.query import find_people, find_periods, strip_names, to_first_person
+from memory.retrieval.periods import find_periods
+from memory.retrieval.query import find_people, strip_names, to_first_person
 from parley.records import Memory
 
 NOW = datetime(2026, 6, 2, tzinfo=UTC)
@@ -250,9 +251,24 @@ def test_a_full_name_does_not_stand_for_the_whole_family() -> None:
     }
 
 
-@pytest.mark.parametrize(("words", "years"), [("in June", [2026, 2025]), ("in May", [2026]), ("this week", [2026])])
+@pytest.mark.parametrize(("words", "years"), [("in June", [2026, 2025]), ("in May", [2026]), ("May I come?", [])])
 def test_only_the_current_month_may_mean_last_years_too(words: str, years: list[int]) -> None:
     assert [period.first.year for period in find_periods(words, NOW.date())] == years
+
+
+@pytest.mark.parametrize(
+    ("words", "days"),
+    [
+        ("on the 3rd of March, 2024", "2024-03-03 2024-03-03"),
+        ("am 4. März", "2026-03-04 2026-03-04"),
+        ("in late February", "2026-02-20 2026-02-28"),
+        ("from March to April 2025", "2025-03-01 2025-04-30"),
+        ("on 2025-10-22", "2025-10-22 2025-10-22"),
+        ("on 31 April, or 2025-13-40", ""),
+    ],
+)
+def test_days_and_months_in_a_question_are_noticed(words: str, days: str) -> None:
+    assert " ".join(str(day) for period in find_periods(words, NOW.date()) for day in period) == days
 
 
 @pytest.mark.parametrize(

@@ -7,12 +7,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from ingestion.parsers.dates.date_forms import MissingYear
+from ingestion.parsers.dates.weekdays import find_weekdays
+from offline.text.temporal.dates import take_dates
 from offline.text.times import parse_time_pattern
+from parley.schedule import DateRange
 from parley.text import locale
 from parley.text.locale import parse_month
-from parley.text.temporal.date_forms import DateRange, MissingYear
-from parley.text.temporal.dates import take_dates
-from parley.text.temporal.weekdays import find_weekdays
 from parley.text.words import fold_text
 
 MONDAY = date(2026, 6, 1)

@@ -9,11 +9,10 @@ from negotiation.shared.parsing.interface import ParseRequest
 from offline.questions.parser import parse_question
 from offline.text.numerals import digitise_numbers
 from offline.text.prices import parse_prices
+from offline.text.temporal.dates import take_dates
 from offline.text.times import parse_times
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.schedule import Interval
-from parley.text.temporal.date_forms import DateRange
-from parley.text.temporal.dates import take_dates
+from parley.schedule import DateRange, Interval
 
 TODAY = date(2026, 2, 10)
 UTC = ZoneInfo("UTC")

@@ -12,7 +12,8 @@ IMPORTS = """
 from datetime import date
 from offline.text import numerals, times
 from parley.text import detect, sentences
-from parley.text.temporal import dates, weekdays, written_dates
+from offline.text.temporal import dates
+from ingestion.parsers.dates import weekdays, written_dates
 today = date(2026, 6, 1)
 """
 EXPECTED = {

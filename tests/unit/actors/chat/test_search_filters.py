@@ -8,7 +8,7 @@ import pytest
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.chat.tool_calls import parse_call
 from actors.dependencies import Principal
-from parley.text.temporal.date_forms import DateRange
+from parley.schedule import DateRange
 from tests.unit.actors.chat.support import ScriptedModel, make_world
 from tests.unit.actors.world import PROJECT, TwinWorld
 

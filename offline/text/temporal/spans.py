@@ -7,7 +7,10 @@ import re
 from datetime import date, timedelta
 from functools import cache
 
+from ingestion.parsers.dates.date_forms import NUMBER, build_date_pattern, parse_ordinal, suffix_groups
 from offline.text.numerals import parse_count
+from offline.text.temporal.hours import CLOCK, PART_OF_DAY, find_clock_times, hour_word
+from parley.schedule import DateRange
 from parley.text.locale import (
     MONTH,
     SHORT_WEEKDAYS,
@@ -18,8 +21,6 @@ from parley.text.locale import (
     load_locales,
     unit_word,
 )
-from parley.text.temporal.date_forms import NUMBER, DateRange, build_date_pattern, parse_ordinal, suffix_groups
-from parley.text.temporal.hours import CLOCK, PART_OF_DAY, find_clock_times, hour_word
 
 _DATE = re.sub(r"\?P<\w+>", "?:", build_date_pattern())
 _WEEKDAY = rf"\b{join_patterns([*WEEKDAYS, *SHORT_WEEKDAYS])}\b\.?"

@@ -6,9 +6,7 @@ from collections.abc import Iterator
 from datetime import date, datetime, time, tzinfo
 from zoneinfo import ZoneInfo
 
-from parley.text.locale import MONTH as MONTH_NAME
-from parley.text.locale import WEEKDAYS, join_locales, join_patterns, load_locales
-from parley.text.temporal.date_forms import (
+from ingestion.parsers.dates.date_forms import (
     DateContext,
     DayOfMonth,
     build_date_pattern,
@@ -16,7 +14,9 @@ from parley.text.temporal.date_forms import (
     parse_day,
     resolve_range,
 )
-from parley.text.temporal.weekdays import find_weekdays
+from ingestion.parsers.dates.weekdays import find_weekdays
+from parley.text.locale import MONTH as MONTH_NAME
+from parley.text.locale import WEEKDAYS, join_locales, join_patterns, load_locales
 
 MONTH = rf"(?P<{{0}}>{MONTH_NAME})\.?"
 TIME = (

@@ -8,29 +8,12 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import cache
 
-from offline.text.numerals import parse_count
-from parley.schedule import SUPPORTED_YEARS
-from parley.text.locale import (
-    MONTH,
-    MONTHS,
-    UNAMBIGUOUS_MONTH,
-    WEEKDAY,
-    WEEKDAYS,
-    date_word,
-    day_word,
-    join_locales,
-    join_patterns,
-    load_locales,
-    look_up_pattern,
-    unit_word,
-)
-from parley.text.temporal.date_forms import (
+from ingestion.parsers.dates.date_forms import (
     ISO,
     NUMBER,
     ORDINAL,
     YEAR,
     DateContext,
-    DateRange,
     DayOfMonth,
     Groups,
     MissingYear,
@@ -43,7 +26,21 @@ from parley.text.temporal.date_forms import (
     resolve_range,
     suffix_groups,
 )
-from parley.text.temporal.spans import extend_range, normalise_ranges
+from offline.text.numerals import parse_count
+from offline.text.temporal.spans import extend_range, normalise_ranges
+from parley.schedule import SUPPORTED_YEARS, DateRange
+from parley.text.locale import (
+    MONTH,
+    MONTHS,
+    UNAMBIGUOUS_MONTH,
+    WEEKDAYS,
+    date_word,
+    day_word,
+    join_patterns,
+    load_locales,
+    look_up_pattern,
+    unit_word,
+)
 
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
@@ -57,12 +54,6 @@ _SEASONS = {name: months for locale in load_locales() for name, months in locale
 
 type _Form = tuple[str, Callable[[Groups, DateContext], DateRange | None]]
 type _CompiledForm = tuple[re.Pattern[str], Callable[[Groups, DateContext], DateRange | None]]
-
-_TIME_WORDS = join_locales(lambda locale: locale.time_words)
-TIME_WORD = re.compile(
-    rf"\b(?:\d{{4}}|\d{{1,2}}[:.]\d{{2}}|{UNAMBIGUOUS_MONTH}|{WEEKDAY}|{_TIME_WORDS})\b", re.IGNORECASE
-)
-"""Any word that may answer "when?", in any letter case. Retrieval uses it as a ranking feature."""
 
 
 def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tuple[list[DateRange], str]:

@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from parley.text.temporal.hours import CLOCK, PART_OF_DAY
+from offline.text.temporal.hours import CLOCK, PART_OF_DAY
 from parley.text.zone_names import OFFSET, look_up_region, look_up_zone
 
 _NAME = re.compile(rf"\b(?:{OFFSET}|[a-z]+/[\w/-]+|[^\W\d]+)", re.IGNORECASE)

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Literal, NamedTuple
 
-from parley.schedule import SUPPORTED_YEARS
+from parley.schedule import SUPPORTED_YEARS, DateRange
 from parley.text.locale import (
     MONTH,
     MONTHS,
@@ -25,13 +25,6 @@ type MissingYear = Literal["next", "near", "latest"]
 """How to infer a year: the next occurrence, the next unless one is within `RECENT_PAST`, or the latest past one."""
 
 RECENT_PAST = timedelta(days=60)
-
-
-class DateRange(NamedTuple):
-    """An inclusive range of days. An open end is `date.min` or `date.max`."""
-
-    first: date
-    last: date
 
 
 class DateContext(NamedTuple):
