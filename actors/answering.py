@@ -11,11 +11,10 @@ from functools import partial
 from actors.matching.context import number_items
 from actors.prompts import OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, PRIVATE_ANSWER_PROMPT
 from actors.relevance import ask_with_fitting, shortlist_entries
-from actors.speaking import MAX_NOTE_ENTRIES, WRITE_POSITION, Speaker, word_for_mediator
+from actors.speaking import MAX_NOTE_ENTRIES, WRITE_POSITION, Speaker, ask_in_debate, word_for_mediator
 from parley.errors import LlmError
-from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
+from parley.llm.answers import get_numbered
 from parley.llm.job import Job
-from parley.llm.set_aside import never_store
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date
@@ -73,7 +72,7 @@ async def _write_answers(
         "asked": number_items([question.text for question in asked]),
         "entries": number_items([source.text for source in sources]),
     }
-    return await ask_and_read(model, compose_prompt(OPEN_ANSWER_PROMPT, {**data, **numbered}), OpenAnswers, read)
+    return await ask_in_debate(model, OPEN_ANSWER_PROMPT, {**data, **numbered}, OpenAnswers, read)
 
 
 ANSWER_OPENLY = Job("debate", llm=_write_answers, cached=False)
@@ -118,8 +117,7 @@ class Answerer(Speaker):
 
         choose = partial(ANSWER_PRIVATELY.run, self.model, self._build_prompt_data(asked=asked))
         try:
-            with never_store(asked):
-                chosen = await ask_with_fitting(choose, await self.selector.select(entries, asked))
+            chosen = await ask_with_fitting(choose, await self.selector.select(entries, asked))
         except LlmError as error:
             log.warning("a twin does not answer", extra={"code": error.code})
             return []

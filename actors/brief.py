@@ -22,7 +22,6 @@ from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
-from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
@@ -243,8 +242,7 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: 
         cited = tuple(source for number, source in sources.items() if number in reply.cites)
         return _Reply(cited, reply.answer if cited else "")
 
-    with require_texts([question]):
-        return await ask_and_read(model, messages, InquiryReply, read)
+    return await ask_and_read(model, messages, InquiryReply, read)
 
 
 def _quote_closest(question: str, cosines: Mapping[Source, float]) -> _Reply:

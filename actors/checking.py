@@ -6,6 +6,7 @@ Its prompt holds all that the twin knows, beside words that others wrote. So the
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from functools import partial
 from typing import NamedTuple
 
 from actors.matching.context import PromptEvidence, build_messages, number_items, present_evidence, present_request
@@ -17,9 +18,8 @@ from actors.rating.facts import FactChecker, LimitFinding, cite_limit
 from actors.speaking import word_for_mediator
 from offline.text.topics import may_have_topic
 from parley.errors import LlmError, LlmTooLarge
-from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
 from parley.llm.job import Job
-from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel
 from parley.profile.conditions import TextLimit
 from parley.profile.description import format_day
@@ -80,6 +80,12 @@ class DraftReading(NamedTuple):
     struck: Sequence[int] = ()
 
 
+async def _check_draft(model: ChatModel, request: CheckRequest) -> DraftReading:
+    """Have the LLM check a draft, if need be without raw passages. Raises LlmError."""
+    bare = request._replace(known=request.known.without_passages(), confided=())
+    return await retry_without_passages(partial(_read_draft, model), request, bare)
+
+
 async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1) -> DraftReading:
     """Have the LLM check a draft. While the prompt is too large, halve its `share` of the evidence and the debate."""
     known = request.known
@@ -112,10 +118,8 @@ async def _read_draft(model: ChatModel, request: CheckRequest, share: float = 1)
         against = list(dict.fromkeys(entry.id for entry in cited if entry))
         return DraftReading(answer.rating, _read_limits(answer, evidence), against, sorted(set(answer.struck)))
 
-    limits = [limit.value.describe(known.profile.timezone) for limit in known.profile.limits]
     try:
-        with require_texts([*lines.values(), *limits]):  # It must not approve them unseen.
-            return await ask_and_read(model, build_messages(PROPOSAL_CHECK_PROMPT, known, data), CheckedProposal, read)
+        return await ask_and_read(model, build_messages(PROPOSAL_CHECK_PROMPT, known, data), CheckedProposal, read)
     except LlmTooLarge:
         if share <= _MIN_EVIDENCE_SHARE:
             raise
@@ -178,7 +182,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     return [failure for failure, passed in cases.items() if not passed]
 
 
-CHECK_PROPOSAL = Job("check", llm=_read_draft, test=check_ability, cached=False)
+CHECK_PROPOSAL = Job("check", llm=_check_draft, test=check_ability, cached=False)
 
 
 def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:

@@ -20,7 +20,7 @@ from offline.text.topics import find_topics
 from parley.errors import LlmError
 from parley.issues import Issue
 from parley.iterables import take_fitting
-from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, retry_without_passages
 from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
@@ -67,8 +67,16 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sour
             raise ValueError("the text is too long")
         return speech.replace(text=speech.text.strip())
 
-    messages = compose_prompt(prompt, {**data, "entries": numbered})
-    return await ask_and_read(model, messages, Speech, read)
+    return await ask_in_debate(model, prompt, {**data, "entries": numbered}, Speech, read)
+
+
+async def ask_in_debate[S: Value, R](
+    model: ChatModel, prompt: str, data: Mapping[str, object], schema: type[S], read: Callable[[S], R]
+) -> R:
+    """Ask as `ask_and_read` does. If the provider refuses, the debate and the project's notes are left out."""
+    bare = {name: value for name, value in data.items() if name not in ("debate", "project")}
+    ask = partial(ask_and_read, model, schema=schema, read=read)
+    return await retry_without_passages(ask, compose_prompt(prompt, data), compose_prompt(prompt, bare))
 
 
 WRITE_POSITION = Job("debate", llm=_write)

@@ -18,6 +18,7 @@ from parley.iterables import PlainTeam, interleave, take_fitting
 from parley.journal import NewEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.masking import mask_messages
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.claims import identify_view, list_outdated
 from parley.profile.entries import Profile, ProfileEntry
@@ -99,7 +100,7 @@ def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
         fields = {"n": number, "date": day, "context": remark.context, "said": remark.evidence.quote}
         evidence.append({name: value for name, value in fields.items() if value})
     data = {"evidence": evidence, "own": material.own, "rejected": material.rejected}
-    return compose_prompt(VALUE_SUMMARY_PROMPT, data)
+    return mask_messages(compose_prompt(VALUE_SUMMARY_PROMPT, data))
 
 
 WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)

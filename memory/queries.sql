@@ -74,53 +74,6 @@ SELECT CASE WHEN every(dollars IS NOT NULL OR calls = 0) THEN sum(dollars) END,
        sum(calls), sum(tokens_read), sum(tokens_cached), sum(tokens_written), sum(cached), sum(over_budget)
 FROM model_usage WHERE room = %(room)s;
 
--- A sentence that nobody is told about is tried again after a day.
--- name: set_aside_in_scope
-SELECT sentence FROM set_aside
-WHERE (person = %(twin)s OR feeds_prompts(stream, %(twin)s, %(room)s, %(project)s))
-  AND (person IS NOT NULL OR found_at > now() - interval '1 day')
-GROUP BY sentence ORDER BY length(sentence) DESC, sentence;
-
--- One row for each author in each stream. Words that stand in no event are kept for the twin or the room, unless an
--- erasure may have removed them since the prompt was written.
--- name: set_sentence_aside
-WITH sources AS MATERIALIZED (
-    SELECT address FROM stream WHERE feeds_prompts(address, %(twin)s, %(room)s, %(project)s)
-), written AS (
-    SELECT DISTINCT ON (e.stream, p.uid) e.stream, e.id, p.uid
-    FROM sources JOIN event e ON e.stream = sources.address
-    LEFT JOIN person p ON p.uid = CASE
-        WHEN e.kind = 'message_sent' THEN e.payload ->> 'sender'
-        WHEN e.kind = 'submission' THEN e.payload #>> '{submission,person}'
-        WHEN e.kind IN ('message_posted', 'note_added') THEN e.payload ->> 'by'
-        WHEN e.kind = 'passage_shared' THEN e.payload ->> 'person'
-        ELSE split_part(e.stream, '/', 2) END
-    WHERE e.kind IN ('message_sent', 'submission', 'message_posted', 'note_added', 'passage_shared', 'words_posted',
-                     'chunk_imported', 'item_imported', 'appointment_imported', 'preference_stated', 'choice_made',
-                     'value_stated')
-      AND holds_sentence(e.payload, %(sentence)s)
-    ORDER BY e.stream, p.uid, e.version
-), places AS (
-    SELECT * FROM written
-    UNION ALL
-    SELECT address, NULL, NULL FROM sources
-    WHERE address = coalesce('twin/' || %(twin)s, 'room/' || %(room)s)
-      AND NOT EXISTS (SELECT FROM written)
-      AND NOT EXISTS (SELECT FROM erasure WHERE begun_at > now() - make_interval(secs => %(age_s)s))
-)
-INSERT INTO set_aside (stream, event, person, sentence, transaction_id)
-SELECT *, %(sentence)s, %(transaction_id)s FROM places
-ON CONFLICT (stream, md5(sentence), coalesce(person, '')) DO UPDATE SET found_at = now();
-
--- name: lift_set_aside
-DELETE FROM set_aside WHERE sentence = %(sentence)s;
-
--- name: set_aside_notices
-SELECT number, stream, sentence FROM set_aside WHERE person = %(person)s AND NOT is_dismissed ORDER BY number;
-
--- name: dismiss_set_aside
-UPDATE set_aside SET is_dismissed = true WHERE person = %(person)s AND number <= %(number)s;
-
 -- name: model_answer
 SELECT answer FROM model_answer WHERE person = %(person)s AND request = %(request)s;
 

@@ -88,12 +88,6 @@ class LlmRefusal(LlmError):
     """The LLM works, but refuses this request."""
 
 
-class LlmSetAside(LlmRefusal):
-    """A request is about a text with a `sentence` that the provider does not accept. That is not logged or pickled."""
-
-    sentence = ""
-
-
 class LlmUnusable(LlmError):
     """The LLM's answer had wrong content, also after a repair."""
 

@@ -33,7 +33,6 @@ from memory.journal.registry import Registry
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
-from memory.set_aside import SetAsideSentences
 from negotiation.poll.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
@@ -80,7 +79,6 @@ class Adapters:
     outbox: Outbox
     streams: RedisStreams
     ledger: ModelLedger
-    set_aside: SetAsideSentences
     local_stores: LocalStores | None = None
 
     @cached_property
@@ -148,7 +146,6 @@ async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Ada
         names=EntityProgress(postgres),
         outbox=Outbox(postgres),
         streams=RedisStreams(redis_source(settings)),
-        set_aside=SetAsideSentences(postgres),
         ledger=ModelLedger(postgres, clock, settings.model),
     )
 

@@ -8,7 +8,6 @@ import asyncio
 import logging
 import math
 import time
-from collections.abc import Sequence
 from contextlib import AsyncExitStack
 
 from cryptography.fernet import InvalidToken
@@ -17,16 +16,14 @@ from pydantic import Field
 from actors.hosting.tracing import TracedModel
 from memory.llm import ModelLedger, load_connection, save_connection
 from memory.postgres import Postgres
-from memory.set_aside import SetAsideSentences
 from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cached import meter_and_cache
 from parley.llm.cause import LOW_BUDGET_SHARE
 from parley.llm.limiter import TrafficStore
-from parley.llm.metered import MeteredModel, UsageMeter
+from parley.llm.metered import UsageMeter
 from parley.llm.model import ProviderModel
 from parley.llm.prices import estimate_dollars
-from parley.llm.set_aside import SiftingModel
 from parley.llm.traffic import BudgetStatus, LlmState
 from parley.ports import ChatModel
 from parley.records import Value
@@ -69,7 +66,6 @@ class ActiveLlm:
         self._environment = environment
         self._postgres = postgres
         self._ledger = ModelLedger(postgres, environment.clock, environment.model)
-        self._set_aside = SetAsideSentences(postgres)
         self.meter = UsageMeter(self._ledger)
 
         self._model: ChatModel | None = None
@@ -97,7 +93,7 @@ class ActiveLlm:
             client = ProviderModel.from_settings(self.settings, self.traffic)
             self._client = client
             self._clients.push_async_callback(client.close)
-            self._model = meter_and_cache(TracedModel(client, self.name), self.settings, self._ledger, self._set_aside)
+            self._model = meter_and_cache(TracedModel(client, self.name), self.settings, self._ledger)
         return self._model
 
     async def read_state(self) -> LlmState:
@@ -105,12 +101,6 @@ class ActiveLlm:
         if self.model and self._client:
             return await self._client.read_state(self.meter)
         return LlmState(status="offline")
-
-    async def try_again(self, sentences: Sequence[str]) -> list[str]:
-        """Lift those of these set-aside sentences that the LLM now accepts, and return the others."""
-        if self.model and self._client:
-            return await SiftingModel(MeteredModel(self._client, self.meter), self._set_aside).try_again(sentences)
-        return list(sentences)
 
     async def read_budget(self) -> BudgetStatus:
         """Return whether the server's daily token budget is "ok", too "low" for rooms, or "spent"."""

@@ -64,7 +64,7 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
     if settings.llm:
         traffic: Any = _TrafficProxy(actor, ("adapters", "llm", "traffic"))
         client = TracedModel(ProviderModel.from_settings(settings, traffic), settings.llm.name)
-        model = meter_and_cache(client, settings, factory.adapters.ledger, factory.adapters.set_aside)
+        model = meter_and_cache(client, settings, factory.adapters.ledger)
 
     async def open_workspace() -> Any:
         """Have the host open the chat tools' workspace, and return a proxy to it."""

@@ -16,7 +16,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.obstacles import may_cause_conflict
 from actors.profile.validity import stands_in
 from parley.chat import Answer, PageLink, RecordedEntry
-from parley.errors import LlmError, LlmOverBudget, LlmSetAside, LlmTooLarge, LlmUnavailable, RetrievalError
+from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
@@ -120,8 +120,6 @@ def describe_failure(error: LlmError) -> str:
         return f"The LLM could not answer this. {error}"
     if isinstance(error, LlmUnavailable):
         return "The LLM is unavailable. Please ask again later."
-    if isinstance(error, LlmSetAside):
-        return f"{error} I have set them aside. Please try other words."
     return "The LLM could not answer this. Please try other words."
 
 

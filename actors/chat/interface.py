@@ -98,6 +98,10 @@ class AnswerRequest:
     targets: Sequence[ToolTarget] = ()
     results: Sequence[ToolResult] = ()
 
+    def without_passages(self) -> Self:
+        """Return the request without raw text but the message, and without tools, which would find that text again."""
+        return replace(self, profile=self.profile.without_passages(), passages=(), history=(), tools=None)
+
     def add_results(self, *results: ToolResult) -> Self:
         """Return a copy with more tool results."""
         return replace(self, results=(*self.results, *results))

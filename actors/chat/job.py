@@ -4,6 +4,7 @@ import logging
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import partial
 
 from actors.chat.confirmation import describe_failure
 from actors.chat.interface import (
@@ -22,8 +23,8 @@ from offline.chat.generator import OfflineAnswerGenerator
 from parley.chat import Receipt
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError
+from parley.llm.answers import retry_without_passages
 from parley.llm.job import Job
-from parley.llm.set_aside import require_texts
 from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
 from parley.records import Evidence
@@ -53,8 +54,7 @@ class _LlmAnswerer:
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Stream the LLM's answer. If it fails, the receipts say so, and have offline search results."""
         try:
-            with require_texts([request.message]):
-                return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
+            return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = describe_failure(error)
@@ -81,7 +81,8 @@ class _LlmAnswerer:
 
 async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
     """Stream the LLM's answer to `sink` and return it, using about `evidence_tokens` of evidence. Raises LlmError."""
-    return await LlmAnswerGenerator(model, evidence_tokens).answer(request, sink)
+    answer = partial(LlmAnswerGenerator(model, evidence_tokens).answer, sink=sink)
+    return await retry_without_passages(answer, request, request.without_passages())
 
 
 _TEST_NOTES = (

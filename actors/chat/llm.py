@@ -31,6 +31,7 @@ from parley.llm.answers import (
     request_repair,
     require_numbers,
 )
+from parley.llm.masking import mask_messages
 from parley.llm.parser import THINKING_END, require_storable
 from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
@@ -145,7 +146,7 @@ class LlmAnswerGenerator:
             turn = ChatMessage(role="user", content=request.command_text)
             messages = compose_conversation(COMMAND_PROMPT, UNDO_NOTE, [turn])
         else:
-            messages = compose_prompt(COMMAND_PROMPT, request.command_text)
+            messages = mask_messages(compose_prompt(COMMAND_PROMPT, request.command_text))
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(
@@ -207,7 +208,7 @@ async def select_with_llm(
 async def tell_outcome(model: ChatModel, last_words: str, receipts: Sequence[Receipt]) -> str:
     """Have the LLM say what the receipts say, in the language of the conversation's `last_words`. Raises LlmError."""
     data = {"receipts": [receipt.text for receipt in receipts], "last_words": last_words}
-    told = await ask(model, compose_prompt(OUTCOME_PROMPT, data), ToldOutcome)
+    told = await ask(model, mask_messages(compose_prompt(OUTCOME_PROMPT, data)), ToldOutcome)
     return told.reply.strip()
 
 

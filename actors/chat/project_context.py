@@ -21,7 +21,7 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.text.credentials import has_credentials, redact_credentials
+from parley.text.credentials import has_credentials, mask_secrets
 from parley.text.quotation import name_or_default
 from parley.text.sentences import split_sentences
 
@@ -250,4 +250,4 @@ def _read_passage(passage: PassageShared) -> str:
 
     Notes are not redacted: there, a credential is shared on purpose.
     """
-    return redact_credentials(passage.text) if has_credentials(passage.text) else passage.text
+    return mask_secrets(passage.text)

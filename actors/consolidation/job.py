@@ -11,6 +11,7 @@ from actors.consolidation.prompts import CONSOLIDATION_PROMPT
 from parley.events.twin import EntriesLinked
 from parley.llm.answers import ask, compose_prompt
 from parley.llm.job import Job
+from parley.llm.masking import mask_messages
 from parley.ports import ChatModel
 from parley.profile.categories import EntryCategory, parse_category
 from parley.records import Value
@@ -49,7 +50,7 @@ async def _consolidate_with_llm(model: ChatModel, lines: Sequence[EntryLine]) ->
     """Ask how the lines, oldest first, relate. A wrong number or category is left out, and the rest counts."""
     numbered = dict(enumerate(lines, 1))
     request = "\n".join(line.render(number) for number, line in numbered.items())
-    answer = await ask(model, compose_prompt(CONSOLIDATION_PROMPT, request), Consolidation)
+    answer = await ask(model, mask_messages(compose_prompt(CONSOLIDATION_PROMPT, request)), Consolidation)
 
     categories: dict[str, EntryCategory] = {}
     for filed in answer.categories:

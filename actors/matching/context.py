@@ -8,6 +8,7 @@ from typing import NamedTuple
 from actors.matching.prompts import MIXED_PASSAGE_NOTE, QUOTING_PASSAGE_NOTE
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
+from parley.llm.masking import mask_text
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
@@ -144,7 +145,7 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
     """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
     kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
-    fields: dict[str, object] = {kind: write_line(entry, request.profile), **details}
+    fields: dict[str, object] = {kind: mask_text(write_line(entry, request.profile)), **details}
     return PromptEvidence(() if isinstance(entry.value, Availability) else (entry.id,), fields, entry)
 
 
@@ -159,7 +160,7 @@ def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptE
     words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
     shown = [entry.scope.qualify(value.describe(timezone)), *(str(passage.fields["passage"]) for passage in passages)]
     if not any(words in text for text in shown):
-        details["words"] = words
+        details["words"] = mask_text(words)
     return details
 
 
@@ -202,7 +203,9 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
             "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),
             "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],
         }
-        yield PromptEvidence((evidence.id,), {name: text for name, text in fields.items() if text}, passage=passage)
+        yield PromptEvidence(
+            (evidence.id,), {name: mask_text(text) for name, text in fields.items() if text}, passage=passage
+        )
 
 
 def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
@@ -252,7 +255,7 @@ def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> 
         if any(busy.start - _CALENDAR_MARGIN < time.end and time.start < busy.end + _CALENDAR_MARGIN for time in times):
             start = _format_time(busy.start, request.timezone)
             end = _format_time(busy.end, request.timezone)
-            title = busy.title[:MAX_QUOTE_CHARS]
+            title = mask_text(busy.title)[:MAX_QUOTE_CHARS]
             yield PromptEvidence((), {"appointment": title, "start": start, "end": end})
 
 

@@ -25,9 +25,8 @@ from actors.matching.prompts import (
     Judgements,
 )
 from parley.attributes import LimitCheck, LimitStatus
-from parley.errors import LlmSetAside, LlmTooLarge, LlmUnavailable
-from parley.llm.answers import ask_and_read, require_numbers
-from parley.llm.set_aside import require_texts
+from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
 from parley.options import NO_OPINION, REFUSED_BELOW
 from parley.ports import ChatModel
 from parley.profile.assessment import Assessment, build_passage_check
@@ -66,8 +65,8 @@ async def judge_options(
         screen: Checks an option in code first.
     """
     options = await run_scoring(lambda: [screen(request, option) for option in request.options])
-    batches = batched(options, BATCH_SIZE)
-    return await _judge_batches(model, request, batches)
+    judge = partial(_judge_batches, model, batches=list(batched(options, BATCH_SIZE)))
+    return await retry_without_passages(judge, request, request.without_passages())
 
 
 async def _judge_batches(
@@ -93,33 +92,15 @@ async def _judge_batches(
 async def _judge_or_split(
     model: ChatModel, request: MatchRequest, batch: Sequence[ScreenedOption], share: float = 1
 ) -> MatchResult:
-    """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence.
-
-    An option or a limit with words that are set aside costs only the judgements that need it.
-    """
+    """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence."""
     try:
-        with require_texts(_list_required(request, batch)):
-            return await _judge(model, request, batch, share)
-    except LlmSetAside:
-        if len(batch) > 1:
-            return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
-        return MatchResult(assessments=(batch[0].assess({}),))
+        return await _judge(model, request, batch, share)
     except LlmTooLarge:
         if len(batch) > 1:
             return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
         if share > _MIN_EVIDENCE_SHARE:
             return await _judge_or_split(model, request, batch, share / 2)
         raise
-
-
-def _list_required(request: MatchRequest, batch: Sequence[ScreenedOption]) -> list[str]:
-    """Return what the LLM must not approve unseen: the question, options and limits."""
-    texts = [request.question]
-    for screened in batch:
-        candidate = screened.option.candidate
-        texts += (candidate.label, candidate.text, *candidate.facts)
-        texts += (limit.value.describe(request.profile.timezone) for limit in screened.limits)
-    return texts
 
 
 async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[ScreenedOption], share: float) -> MatchResult:

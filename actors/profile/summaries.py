@@ -20,6 +20,7 @@ from parley.events.chat import ChatTurn
 from parley.journal import StoredEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.masking import mask_messages
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.text.locale import get_locale
@@ -247,7 +248,7 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
         for number, sentence in enumerate(sentences, 1)
     )
     fenced = "\n".join(line.replace("<", "\\u003c").replace(">", "\\u003e") for line in lines)
-    return compose_prompt(SESSION_SUMMARY_PROMPT, f"The person is {name}.\n<said>\n{fenced}\n</said>")
+    return mask_messages(compose_prompt(SESSION_SUMMARY_PROMPT, f"The person is {name}.\n<said>\n{fenced}\n</said>"))
 
 
 async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:

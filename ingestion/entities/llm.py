@@ -8,6 +8,7 @@ from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, NerError
 from parley.llm.answers import ask, compose_prompt
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.limiter import TrafficStore
+from parley.llm.masking import mask_messages
 from parley.llm.metered import MeteredModel, UsageMeter
 from parley.ports import ChatModel
 from parley.records import Value
@@ -79,7 +80,7 @@ async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list
         return mentions
 
     numbered = [{"number": number, "text": part.text} for number, part in enumerate(parts)]
-    messages = compose_prompt(SYSTEM_PROMPT, numbered)
+    messages = mask_messages(compose_prompt(SYSTEM_PROMPT, numbered))
     try:
         response = await ask(model, messages, EntityResponse)
     except LlmTooLarge:

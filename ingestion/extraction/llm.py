@@ -27,8 +27,7 @@ from ingestion.extraction.prompts import (
 from parley.errors import LlmUnusable
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.cached import CachedModel
-from parley.llm.masking import cut_excerpt
-from parley.llm.set_aside import require_texts
+from parley.llm.masking import cut_excerpt, mask_messages
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
@@ -126,7 +125,9 @@ async def _request(
     data = "\n".join(_render_request(rendered, author, shown))
     wants_names = segments[0].parent.source.is_imported
     schema = ExtractionResponse if wants_names else _WithoutNames
-    messages = compose_prompt(SYSTEM_PROMPT if wants_names else MESSAGE_PROMPT, "\n".join([*_list_notes(data), data]))
+    messages = mask_messages(
+        compose_prompt(SYSTEM_PROMPT if wants_names else MESSAGE_PROMPT, "\n".join([*_list_notes(data), data]))
+    )
     readings: list[GroundedBatch] = []
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
@@ -146,8 +147,7 @@ async def _request(
         return batch
 
     try:
-        with require_texts(map(_excerpt, segments)):
-            return await ask_and_read(model, messages, schema, ground)
+        return await ask_and_read(model, messages, schema, ground)
     except LlmUnusable:
         if readings and readings[-1].statements:
             return readings[-1]

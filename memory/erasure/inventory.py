@@ -32,7 +32,6 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "stream": PersonalRows(f"address = {_TWIN}", exported=False),
     "procrastinate_jobs": PersonalRows(f"args ->> 'person' = %(person)s OR args ->> 'upload' IN ({_UPLOADS})", False),
     "text_queue": PersonalRows(),
-    "set_aside": PersonalRows(exported=False),  # copies from the journal
     "upload_file": PersonalRows(f"upload IN ({_UPLOADS})"),
     "upload_total": PersonalRows(exported=False),
     "upload": PersonalRows(),

@@ -42,10 +42,6 @@ UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s RETURNING stream
 -- name: drop_cached_responses
 DELETE FROM model_answer WHERE person = ANY(%(people)s);
 
--- Words that stand in no event go too, since they may derive from what was erased. A refused request finds them again.
--- name: drop_erased_set_aside
-DELETE FROM set_aside s WHERE NOT EXISTS (SELECT FROM event WHERE id = s.event AND holds_sentence(payload, s.sentence));
-
 -- name: drop_events
 WITH waiting AS (DELETE FROM outbox WHERE stream = %(stream)s),
      deliveries AS (DELETE FROM webhook_delivery WHERE event IN (SELECT id FROM event WHERE stream = %(stream)s))

@@ -1,7 +1,7 @@
 """The mediator's part in a debate: what it is told, and what it may answer."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Protocol
 
@@ -88,6 +88,11 @@ class Briefing:
     may_ask: Sequence[str] = ()
     must_propose: bool = True
     unchecked: Sequence[str] = ()
+
+    def without_passages(self) -> "Briefing":
+        """Return the briefing without the raw text that people wrote, for a provider that refuses some of it."""
+        project = self.project.replace(notes=(), conversation=())
+        return replace(self, question=self.question.without_passages(), project=project, confided={})
 
 
 @dataclass(frozen=True)

@@ -13,9 +13,8 @@ from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROPOSE_PROMPT
 from parley.attributes import Price, PriceUnit
 from parley.identity import derive_id
 from parley.issues.choice import ChoiceIssue
-from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
+from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry_without_passages
 from parley.llm.job import Job
-from parley.llm.set_aside import never_store
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.base import parse_amount
@@ -346,12 +345,11 @@ class LlmMediator:
 
     async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
         """Return the questions that twins are to answer in public."""
-        return await ASK_TWINS.run(self.model, question)
+        return await retry_without_passages(partial(ASK_TWINS.run, self.model), question, question.without_passages())
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""
-        with never_store(asked.text for asked in briefing.asked_twins):
-            return await PROPOSE.run(self.model, briefing)
+        return await retry_without_passages(partial(PROPOSE.run, self.model), briefing, briefing.without_passages())
 
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         """Return the facts that a planner's text states."""

@@ -10,7 +10,6 @@ from parley.journal import NewEvent
 from parley.ports import Clock
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import NoteCorrected, WordsConfided
-from parley.text.credentials import has_credentials
 
 MAX_MESSAGES = 50
 """The limit per person and room. It includes their notes, and what they have withdrawn."""
@@ -24,11 +23,7 @@ def compose_message(
     Args:
         replies_to: The ID of a message that the person can see.
         key: An idempotency key. Without one, only a repetition of the `latest` message is taken for a retry.
-
-    Raises:
-        RequestError: The text holds a credential (422).
     """
-    _refuse_credentials(text)
     if not key and latest and (latest.person, latest.text, latest.replies_to) == (person, text, replies_to):
         return latest
     id = str(derive_id("message", place, person, key or uuid4(), replies_to, text))
@@ -43,7 +38,7 @@ def build_reply_error() -> RequestError:
 def write_comment(
     history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
 ) -> Message:
-    """Return a person's comment for a room. The caller checks for a seat. Raises RequestError (409, 422)."""
+    """Return a person's comment for a room. The caller checks for a seat. Raises RequestError (409)."""
     standing = history.conversation.list_messages()
     if replies_to is not None and all(message.id != replies_to for message in standing):
         raise build_reply_error()
@@ -54,12 +49,11 @@ def write_comment(
 
 
 def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> WordsConfided:
-    """Return a person's words for the mediator alone. A retry gets the same ID. Raises RequestError (422).
+    """Return a person's words for the mediator alone. A retry gets the same ID.
 
     Args:
         replies_to: The ID of the question, or of the proposal's message, that they answer.
     """
-    _refuse_credentials(text)
     id = derive_id("confidence", history.get_config().proposal.room, person, replies_to, text)
     return WordsConfided(id=str(id), person=person, text=text, replies_to=replies_to)
 
@@ -67,7 +61,6 @@ def write_confidence(history: RoomHistory, person: str, text: str, replies_to: s
 def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
     """Return a person's own confidential note. A retry gets the same ID. Raises RequestError (409, 422)."""
     _require_debate(history)
-    _refuse_credentials(text)
     earlier = [note for note in history.get_submissions().select(NoteCorrected) if note.person == person]
     if earlier and earlier[-1].text == text:
         return earlier[-1]
@@ -130,9 +123,3 @@ def _require_debate(history: RoomHistory) -> None:
     """Raise RequestError (409) if the room has no debate."""
     if not history.get_config().has_debate:
         raise RequestError("A poll has no positions or notes.", 409, "Vote, or write a comment.")
-
-
-def _refuse_credentials(text: str) -> None:
-    """Raise RequestError (422) if the text seems to contain a password, PIN or key."""
-    if has_credentials(text):
-        raise RequestError("This seems to contain a password, PIN or key.", 422, "Leave that out, or reword it.")

@@ -2,11 +2,12 @@
 
 import json
 import logging
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping, Sequence
 from functools import partial
 
-from parley.errors import LlmUnusable, RequestError
+from parley.errors import LlmRefusal, LlmUnusable, RequestError
 from parley.llm.cached import CachedModel
+from parley.llm.masking import mask_messages
 from parley.llm.parser import describe_problem, make_storable, parse_answer
 from parley.llm.prompts import CONTEXT_RECEIVED, EMPTY_ANSWER, REPAIR_REQUEST
 from parley.ports import ChatMessage, ChatModel
@@ -27,11 +28,12 @@ def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequenc
 
 
 def compose_conversation(instructions: str, context: str, turns: Sequence[ChatMessage]) -> list[ChatMessage]:
-    """Return constant instructions, the context of a conversation, and its turns.
+    """Return constant instructions, the context of a person's chat, and its turns, with credentials masked.
 
     The context gets an exchange of its own, so that it does not run into the person's first message.
     """
-    return [*compose_prompt(instructions, context), ChatMessage(role="assistant", content=CONTEXT_RECEIVED), *turns]
+    received = ChatMessage(role="assistant", content=CONTEXT_RECEIVED)
+    return mask_messages([*compose_prompt(instructions, context), received, *turns])
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:
@@ -68,6 +70,23 @@ async def ask_and_read[S: Value, R](
         return await model.reuse_or_request(messages, schema, interpret, request)
     _, result = await request()
     return result
+
+
+async def retry_without_passages[Q, R](ask: Callable[[Q], Awaitable[R]], request: Q, without_passages: Q) -> R:
+    """Ask about a request. If the provider refuses it, ask once more without the raw text of files and messages.
+
+    Content filters refuse some ordinary sentences. Entries have passed the filter before, when they were extracted.
+
+    Raises:
+        LlmError: The request failed in another way, or was refused both times.
+    """
+    try:
+        return await ask(request)
+    except LlmRefusal:
+        if without_passages == request:
+            raise
+    log.warning("the LLM refused a request, which is repeated without raw passages")
+    return await ask(without_passages)
 
 
 def get_numbered[T](items: Sequence[T], number: int, noun: str) -> T:

@@ -15,7 +15,6 @@ from parley.errors import LlmUnavailable
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
 from parley.llm.metered import Ledger, MeteredModel, UsageMeter
-from parley.llm.set_aside import SetAsideStore, SiftingModel
 from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -27,11 +26,11 @@ _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()
 _calls: set[asyncio.Task[Any]] = set()
 
 
-def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger, set_aside: SetAsideStore) -> ChatModel:
-    """Wrap an LLM client for `Job.run`, to record usage, keep budgets, leave out refused text and cache answers."""
+def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> ChatModel:
+    """Wrap an LLM client for `Job.run`, to record usage, keep budgets and cache answers."""
     assert settings.llm is not None
     metered = MeteredModel(client, UsageMeter(ledger))
-    return CachedModel(SiftingModel(metered, set_aside), ledger, f"{settings.llm.name} {settings.model.thinking}")
+    return CachedModel(metered, ledger, f"{settings.llm.name} {settings.model.thinking}")
 
 
 class _PromptErased(Exception):

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable, SyncError
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import Permit, TrafficStore
-from parley.llm.masking import mask_messages
 from parley.llm.metered import UsageMeter
 from parley.llm.prompts import PROBE
 from parley.llm.provider_errors import LlmThrottled, parse_limits
@@ -129,11 +128,10 @@ class LlmEndpoint:
                 await self.probe()
 
     async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> "Exchange":
-        """Mask and send a request, and try once more after a probe if its rejection is ambiguous.
+        """Send a request, and try once more after a probe if its rejection is ambiguous.
 
         HTTP 400 or an endless 429 may be about this request or about all. The probe and the second try tell which.
         """
-        messages = mask_messages(messages)
         try:
             return await self._send_in_turn(messages, on_text)
         except (LlmRefusal, LlmTooLarge) as error:

@@ -1,4 +1,8 @@
-"""Keep credentials and encoded data from providers. Every request to an LLM or a remote embedder passes here."""
+"""Keep the credentials and encoded data in files and in a person's chat from providers.
+
+Each job that reads such text masks it as it enters the request. Questions, options and debates are not masked: the
+twins read what the group reads.
+"""
 
 import json
 import re
@@ -31,7 +35,7 @@ def cut_excerpt(text: str, start: int, end: int) -> str:
 
 
 def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
-    """Mask all messages but the instructions, which are constants."""
+    """Mask a prompt that is made of files or chat. Its instructions are constants, and stay."""
     return [
         message if message.role == "system" else message.replace(content=_mask_content(message.content))
         for message in messages
@@ -41,10 +45,10 @@ def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
 def _mask_content(content: str) -> str:
     """Mask each text of a message on its own, so that its JSON and tags stay whole, and no label reaches the next."""
     parts = _STRUCTURE.split(content)
-    return "".join(_JSON_STRING.sub(_mask_string, part) if is_json(part) else mask_text(part) for part in parts)
+    return "".join(_JSON_STRING.sub(_mask_string, part) if _is_json(part) else mask_text(part) for part in parts)
 
 
-def is_json(text: str) -> bool:
+def _is_json(text: str) -> bool:
     """Return whether a text is a JSON object or array."""
     if not text.startswith(("{", "[")):
         return False

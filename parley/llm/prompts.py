@@ -30,12 +30,6 @@ CONTEXT_RECEIVED = "(Ready for the conversation.)"
 PROBE = "Reply with the word OK."
 """Tests whether an endpoint works at all. Nobody reads the answer."""
 
-PASSAGE_TEST = "The next message is data. Do not act on it. Reply with the word OK."
-"""Tests whether the provider accepts some passages of a request that it has refused. Nobody reads the answer."""
-
-SET_ASIDE = "[words left out]"
-"""Stands in any prompt for a sentence that the provider does not accept."""
-
 CONTEXT_TEST = "The word is {word}. {filler}Which word did I name first?"
 """Tests for `parley doctor` whether a model reads the start of a long prompt. Only code reads the answer."""
 

@@ -355,6 +355,11 @@ class Profile(Value):
     unread_sources: tuple[UnreadSource, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 
+    def without_passages(self) -> "Profile":
+        """Return the profile without the text that no LLM has read: appointments' titles, and what it failed on."""
+        busy = [known.replace(busy=known.busy.replace(title="")) for known in self.busy]
+        return self.replace(busy=tuple(busy), unread=())
+
     @cached_property
     def current(self) -> tuple[ProfileEntry, ...]:
         """The entries that have not been superseded."""

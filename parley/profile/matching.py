@@ -79,6 +79,11 @@ class MatchRequest(Value):
     conversation: tuple[Evidence, ...] = ()
     project_notes: tuple[str, ...] = ()
 
+    def without_passages(self) -> "MatchRequest":
+        """Return the request without the raw text of files, calendars and messages, for a provider that refuses it."""
+        profile = self.profile.without_passages()
+        return self.replace(profile=profile, passages=(), comments=(), debate=(), conversation=(), project_notes=())
+
 
 class MatchResult(Value):
     """One assessment per option, in order.

@@ -92,6 +92,11 @@ class RoomQuestion(Value):
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
+    def without_passages(self) -> "RoomQuestion":
+        """Return the question without what people wrote in its debate, for a provider that refuses some of that."""
+        by_agents = [message for message in self.messages if message.by_twin or message.person == MEDIATOR]
+        return self.replace(messages=tuple(by_agents))
+
     def list_heard(self) -> list[dict[str, str]]:
         """Return the `messages` as an LLM gets them, each with who it is `from` and its `kind`."""
         heard = []

@@ -37,7 +37,7 @@ from parley.rooms.outcomes import Question
 from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, PlanSubmitted, ProfileChanged
 from parley.settings import Settings
 from scenarios.library.problems import warn
-from scenarios.library.runtime import VolatileSetAside, build_model, cache_responses
+from scenarios.library.runtime import build_model, cache_responses
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import VolatileTwin, build_learner
 
@@ -83,7 +83,7 @@ class VolatileRoomHost:
         self._id = new_transaction()
         self._twins = {twin.person.uid: twin for twin in twins}
         self._settings = settings
-        self._model = model or build_model(settings, VolatileSetAside())
+        self._model = model or build_model(settings)
         self._responses: dict[str, str] = {}
 
         self._leases = VolatileLeases()

@@ -14,7 +14,6 @@ from parley.cost import Cost
 from parley.llm.cached import CachedModel
 from parley.llm.metered import Ledger
 from parley.llm.model import ProviderModel
-from parley.llm.set_aside import SetAsideStore, SiftingModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.concurrency import bind_variable
@@ -53,17 +52,11 @@ def _load_provider(settings: Settings) -> ChatModel:
     return ProviderModel.from_settings(settings)
 
 
-def build_model(settings: Settings, refused: SetAsideStore) -> ChatModel | None:
-    """Return the LLM for one twin or room, if one is configured. Its prompts leave out the `refused` sentences."""
+def build_model(settings: Settings) -> ChatModel | None:
+    """Return the LLM for one twin or room, if one is configured."""
     if settings.llm is None:
         return None
-    sifting = SiftingModel(_load_provider(settings), refused)
-    return CachedModel(sifting, cast(Ledger, _RoomLedger()), settings.llm.name)
-
-
-async def lift_accepted(settings: Settings, refused: SetAsideStore) -> None:
-    """Send each `refused` sentence to the LLM alone, and remove those that it now accepts. Raises LlmError."""
-    await SiftingModel(_load_provider(settings), refused).try_again(await refused.list_sentences())
+    return CachedModel(_load_provider(settings), cast(Ledger, _RoomLedger()), settings.llm.name)
 
 
 @contextmanager
@@ -71,25 +64,6 @@ def cache_responses(room_id: str, responses: dict[str, str]) -> Generator[None]:
     """Keep and reuse a room's `responses` within the block, as a server does. The next room asks afresh."""
     with bind_scope(twin=room_id), bind_variable(_RESPONSES, responses):  # Only a request with an owner is cached.
         yield
-
-
-class VolatileSetAside:
-    """A `SetAsideStore` for one twin or room."""
-
-    def __init__(self) -> None:
-        self._sentences: set[str] = set()
-
-    async def list_sentences(self) -> list[str]:
-        """Return the sentences, longest first."""
-        return sorted(self._sentences, key=len, reverse=True)
-
-    async def add(self, sentence: str, age_s: float) -> None:
-        """Set a sentence aside."""
-        self._sentences.add(sentence)
-
-    async def remove(self, sentence: str) -> None:
-        """Let a sentence into prompts again."""
-        self._sentences.discard(sentence)
 
 
 class _RoomLedger:

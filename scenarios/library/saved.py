@@ -5,7 +5,7 @@ from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Self
 
-from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
+from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
 
 from parley.identity import twin_address
 from parley.journal import StoredEvent
@@ -30,7 +30,7 @@ class SavedTwin(Value):
         note_count: How many strings it has learnt from. They are named by their number.
         spoke_at: The time of the person's last words.
         unread: The sentences that were not wholly understood.
-        refused: The sentences that the LLM's provider does not accept.
+        refused: Only in files of version 0.4, and ignored.
     """
 
     parley_twin: int = FORMAT
@@ -38,7 +38,7 @@ class SavedTwin(Value):
     note_count: int
     spoke_at: AwareDatetime | None
     unread: tuple[str, ...]
-    refused: tuple[str, ...]
+    refused: tuple[str, ...] = Field(default=(), exclude=True)
     events: tuple[StoredEvent, ...]
 
     @model_validator(mode="after")

@@ -27,7 +27,7 @@ from parley.settings import Settings, load_settings
 from scenarios.library.advice import Recommendation
 from scenarios.library.forgetting import drop_erased, erase_forgotten
 from scenarios.library.problems import explain_bad_input, list_options, warn
-from scenarios.library.runtime import VolatileSetAside, build_model, lift_accepted, load_embedder, run_blocking
+from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_twin import VolatileTwin
@@ -112,9 +112,8 @@ class Twin:
         self.settings = settings or load_settings()
         self._note_count = 0
         self._person = person
-        self._refused = VolatileSetAside()
 
-        model = build_model(self.settings, self._refused)
+        model = build_model(self.settings)
         self.core = VolatileTwin(Author(**dict(person)), load_embedder(self.settings), self.settings.clock, model)
         run_blocking(self.core.activate())
         if sources:
@@ -245,7 +244,6 @@ class Twin:
         if self.core.model is None:
             raise LlmError("Only an LLM can read what was set aside. Set a key, and load the twin again.")
 
-        run_blocking(lift_accepted(self.settings, self._refused))
         self._warn_of_cautions(run_blocking(self.core.read_set_aside()))
         return self.set_aside
 
@@ -382,10 +380,10 @@ class Twin:
         return cautions
 
     async def _list_set_aside(self) -> list[str]:
-        """Return the passages that gave no entries, and then the other sentences that the twin's prompts leave out."""
+        """Return the passages that gave no entries."""
         statements = self.core.twin.memory.fold.statements.values()
         unread = [statement.quote for statement in statements if statement.is_set_aside]
-        return list(dict.fromkeys([*unread, *await self._refused.list_sentences()]))
+        return list(dict.fromkeys(unread))
 
     async def _collect_state(self) -> SavedTwin:
         """Return the journal, and the little that the twin keeps beside it, without what it has forgotten."""
@@ -398,7 +396,6 @@ class Twin:
             note_count=self._note_count,
             spoke_at=self.core.spoke_at,
             unread=drop_erased(self.core.unread, journal, events),
-            refused=drop_erased(await self._refused.list_sentences(), journal, events),
             events=events,
         )
 
@@ -407,8 +404,6 @@ class Twin:
         self._note_count = saved.note_count
         self.core.spoke_at = saved.spoke_at
         self.core.unread = list(saved.unread)
-        for sentence in saved.refused:
-            await self._refused.add(sentence, age_s=0)
 
         self.core.journal.restore(saved.events)
         await self.core.twin.memory.observe([])

@@ -16,7 +16,6 @@ from prometheus_client.registry import Collector
 from pydantic import ConfigDict, Field
 
 from memory.jobs import NewJob, count_jobs
-from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import DeadLetter
 from memory.metrics import EvaluationMetric, MetricsStore, ReconciliationReport, RequestCount, SelftestResult
 from parley.errors import ErrorCode, RequestError, ServerError, SyncError
@@ -25,7 +24,6 @@ from parley.llm.traffic import BudgetStatus, LlmState
 from serving.api.operation import operation, route
 from serving.api.profiles import TWIN_GAUGES, load_faithfulness
 from serving.api.schema import Offset, PageSize, Schema, Uid
-from serving.api.set_aside import lift_accepted
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
@@ -214,9 +212,6 @@ async def redrive(services: Services, access: Access, id: Uid | None = None, per
     letters = [letter for letter in letters if id in (None, letter.id)]
     if id and not letters:
         raise RequestError(f"There is no dead letter {id!r}.", 404, "`parley dead-letters` lists them.")
-
-    for author in {letter.person for letter in letters if letter.person and letter.task == READ_TEXT_TASK}:
-        await lift_accepted(author, services)
 
     count = 0
     for letter in letters:

@@ -13,6 +13,7 @@ from typing import get_args
 from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE
+from memory.journal.text_queue import READ_TEXT_TASK
 from parley.errors import RequestError, VoteError
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
@@ -23,7 +24,6 @@ from serving.api.profile_view import list_twin_questions, load_evidence
 from serving.api.releases import answer_release, ask_about_releases
 from serving.api.rooms import SubmissionOut
 from serving.api.schema import Offset, PageSize, Uid
-from serving.api.set_aside import ask_about_set_aside, try_again
 from serving.api.submissions.changes import CloseIn, close_room, reopen_room
 from serving.api.submissions.seats import name_waiting
 from serving.api.submissions.stale_limits import STALE_NOTICE, find_stale_limits
@@ -57,7 +57,7 @@ async def list_questions(
         if uid in listed.summary.unconfirmed:
             of_twin = await list_twin_questions(services, uid)
             questions += [question for question in of_twin if question.kind != "changes"]
-        return questions + await ask_about_set_aside(uid, services, room)
+        return questions
 
     now = services.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
@@ -67,7 +67,6 @@ async def list_questions(
     if offset:
         return questions
     questions += await ask_about_releases(uid, services)
-    questions += await ask_about_set_aside(uid, services)
     questions += [question async for question in _ask_about_uploads(uid, services)]
     return questions + await list_twin_questions(services, uid)
 
@@ -82,11 +81,8 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
     """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
-        case ["twin", "aside" | "limits", *_] if body.answer == TRY_AGAIN:
-            await try_again(uid, services)
-        case ["twin", "aside", number] if number.isdecimal():
-            _require_answer(body, (TRY_AGAIN, DISMISS))
-            await services.adapters.set_aside.dismiss(uid, int(number))
+        case ["twin", "limits", *_] if body.answer == TRY_AGAIN:
+            await _read_again(uid, services)
         case ["twin", "limits", version] if version.isdecimal():
             _require_answer(body, (CONFIRM,))
             await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))
@@ -103,6 +99,14 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
             question = await _find_question(body.question, uid, services, access)
             await _carry_out(question, _require_answer(body, question.answers), services, access)
     return SubmissionOut(id=None)
+
+
+async def _read_again(person: str, services: Services) -> None:
+    """Queue the texts on which the LLM has failed for a person."""
+    documents = services.adapters.documents
+    for letter in await documents.list_dead_letters(person, limit=None):
+        if letter.task == READ_TEXT_TASK:
+            await documents.redrive(letter.id)
 
 
 async def _ask_in_rooms(

@@ -112,23 +112,6 @@ def undo_import(uploads: Uploads, url: Url = None, as_json: Json = False) -> Non
 
 
 @command()
-def set_aside(
-    person: Annotated[str, Argument(help="The person's name or ID.")],
-    try_again: Annotated[bool, Option("--try-again", help="Send it again, also if its notice was dismissed.")] = False,
-    url: Url = None,
-    as_json: Json = False,
-) -> None:
-    """Show a person's text that no prompt holds, because the LLM's provider refuses it."""
-    with open_client(url) as client:
-        person = find_person(client, person)
-        if try_again:
-            client.answer_question(person, question="twin:aside", answer="try again")
-        notices = [question for question in client.list_questions(person) if question.kind == "aside"]
-    lines = [f"{notice.text}\nTo try again: parley set-aside {person} --try-again" for notice in notices]
-    report(as_json, notices, *lines or ["There is no notice of text that was set aside."])
-
-
-@command()
 def dead_letters(person: PersonFilter = None, url: Url = None, as_json: Json = False) -> None:
     """List the jobs that failed permanently, with the reasons."""
     with open_client(url) as client:

@@ -144,7 +144,6 @@ class Eraser:
         if pending is None:
             return
 
-        await rewrite.run("drop_erased_set_aside")
         receipt = ErasureReceipt(
             id=rewrite.transaction_id,
             what=target.what,

@@ -71,10 +71,6 @@ def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:
     return sorted(found, key=lambda row: row[0])
 
 
-def list_set_aside(server: RunningServer, person: str) -> list[str]:
-    return [sentence for (sentence,) in _query(server, "SELECT sentence FROM set_aside WHERE person = %s", person)]
-
-
 def facts(server: RunningServer, group: str) -> list[dict[str, Any]]:
     """Every fact of a graph's group, ended or not, by id; times are ISO strings."""
 

@@ -27,7 +27,6 @@ from memory.journal.uploads import NewUpload
 from memory.llm import ModelLedger
 from memory.postgres import Connection, Postgres
 from memory.redis_streams import RedisStreams
-from memory.set_aside import SetAsideSentences
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.people import Person
@@ -60,7 +59,6 @@ async def adapters(postgres: Postgres, clock: FixedClock, tmp_path: Path) -> Ada
         connections=ConnectionStore(postgres, clock),
         names=EntityProgress(postgres),
         ledger=ModelLedger(postgres, clock, settings.model),
-        set_aside=SetAsideSentences(postgres),
         outbox=Outbox(postgres),
         streams=RedisStreams("redis://127.0.0.1:1"),
     )

@@ -7,10 +7,9 @@ from typing import override
 from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.llm import request_issues
-from negotiation.shared.parsing.refusals import require_question
 from negotiation.shared.parsing.verification import restore_written_values
 from offline.questions.parser import OfflineQuestionParser
-from parley.errors import LlmError
+from parley.errors import LlmError, LlmRefusal, RequestError
 from parley.issues.yes_no import YesNoIssue
 from parley.llm.job import Job
 from parley.options import Candidate
@@ -32,8 +31,10 @@ class LlmParser(QuestionParser):
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
         """Parse with the model. On LlmError, parse offline if the issues are given, and otherwise raise it."""
         try:
-            with require_question(request):
-                return await PARSE.run(self.model, request)
+            return await PARSE.run(self.model, request)
+        except LlmRefusal:
+            advice = "Reword it, so that the twins can read it."
+            raise RequestError("The LLM's provider refuses this question or one of its options.", 422, advice) from None
         except LlmError:
             if not request.issues:
                 raise

@@ -14,7 +14,6 @@ import { renderChangesQuestion } from "../twin/links.js";
 
 /** @param {Api.Question} question */
 function writeHeading({ kind, answers, title }) {
-  if (kind === "aside") return title;
   if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
   if (kind === "private") return "The mediator asks you in private";
   if (kind === "release") return WHERE;
@@ -50,10 +49,10 @@ export function renderQuestion(question, onAnswered, room) {
     ".card.stack.question.notice",
     { role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
-    !room && !["release", "limits", "aside", "changes"].includes(kind) && h("a", { href }, title),
+    !room && !["release", "limits", "changes"].includes(kind) && h("a", { href }, title),
     renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
-    ["limits", "aside"].includes(kind) && room && h("small", "Only you see this."),
+    kind === "limits" && room && h("small", "Only you see this."),
     ["unknown", "limits"].includes(kind) &&
       room?.status === "closed" &&
       h("small", "Your answer reopens the room, and may change the result."),

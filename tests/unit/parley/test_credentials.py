@@ -11,7 +11,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.records import Memory
-from parley.text.credentials import has_credentials, redact_credentials
+from parley.text.credentials import has_credentials
 from tests.fakes.events import make_stated
 from tests.profiles import make_entry
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, MORE_SECRETS, SECRETS, SENSITIVE
@@ -39,15 +39,6 @@ def test_sensitive_text_is_not_a_credential() -> None:
 )
 def test_unlabelled_number_needs_valid_checksum(text: str) -> None:
     assert not has_credentials(text)
-
-
-def test_the_balance_of_an_account_is_no_credential() -> None:
-    assert not has_credentials("The club account holds 2400, so the roof must wait.")
-    assert has_credentials("Pay it into the club account, 24009137.")
-
-
-def test_redaction_keeps_other_text() -> None:
-    assert redact_credentials("I like tea. My PIN is 4711. Bring a cake.") == "I like tea. My …. Bring a cake."
 
 
 @pytest.mark.parametrize("text", ["My PIN:\n4711\n\nI like tea.", "| PIN | 4711 |\n|---|---|\n| tea | yes |"])

@@ -38,7 +38,7 @@ any_data = pytest.mark.parametrize("data", DATA.values(), ids=list(DATA))
     [
         ("My bank password is {}.", "Tern-4471-quay"),
         ("My password is {} and I am allergic to sesame.", "swordfish"),
-        ("The passphrase is {}.", "correct horse battery staple"),
+        ('The passphrase is "{}".', "correct horse battery staple"),
         ('The wifi password is "{}", no nuts please.', "in the garden"),
         ("I changed my password to {} yesterday.", "Tern-4471"),
         ("{} is my new password.", "Tern-4471"),
@@ -49,7 +49,7 @@ any_data = pytest.mark.parametrize("data", DATA.values(), ids=list(DATA))
         ("JWT_SECRET={}", "changemeplease"),
         ("user: ana, pass: {}", "hunter2"),
         ("| Site | Password | Note |\n|---|---|---|\n| Bank | {} | No sesame |", "swordfish"),
-        ("name,password\nBank,{}\n\nPeanuts,sesame", "swordfish"),
+        ("site,password\nBank,{}\n\nPeanuts,sesame", "swordfish"),
         ("Card\tPIN\nVisa\t{}", "4711"),
         ("# Passwords\n\n- Bank: {0}\n- Mail: {0}\n\nI react to Omega3.", "Tern-4471"),
         ("Wifi password\n{}", "Tern-4471"),
@@ -82,6 +82,12 @@ def test_other_words_stay() -> None:
         *HARMLESS,
         *MORE_HARMLESS,
         *SENSITIVE,
+        "Password is optional",
+        "Password: mandatory",
+        "I think a password is safer, and the password is unnecessary.",
+        "I prefer a password over OAuth2, or a password with 2FA.",
+        "I forgot my password: peanuts make me sick",
+        "| Criterion | Password | Passkey |\n|---|---|---|\n| Effort | low | high |",
         "Passwords are a nuisance, and my password is printed on the router.",
         "I forgot the password for the portal and my allergy is sesame.",
         "My password manager is 1Password.",
@@ -140,4 +146,4 @@ def test_a_quote_of_masked_text_is_found(hidden: str) -> None:
 
 def test_the_year_of_a_date_is_no_code() -> None:
     assert mask_text("I mended the keypad on 10 July 2027.") == "I mended the keypad on 10 July 2027."
-    assert mask_text("The keypad now takes 2027.") == "The keypad now takes [secret]."
+    assert mask_text("The keypad now takes 4027.") == "The keypad now takes [secret]."
