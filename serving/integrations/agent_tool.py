@@ -21,6 +21,7 @@ type Json = dict[str, Any]
 
 _KEY = (str | None, Field(None, max_length=200, description="A repeated call with this key acts once."))
 _PERSON = (PersonId | None, Field(None, description="Your person. Needed only on a server without sign-in."))
+_EMPTY: tuple[object, ...] = (None, "", [], {})
 _FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}
 
 
@@ -66,7 +67,7 @@ class AgentTool:
         return self._simplify(schema, "", schema.get("$defs", {}))
 
     def parse_arguments(self, values: Mapping[str, object]) -> BaseModel:
-        """Return validated arguments. Null counts as omitted. Raises RequestError (422) for a bad or unknown one."""
+        """Return validated arguments. Raises RequestError (422) for a bad or unknown one."""
         offered = self.input_schema["properties"]
         given: dict[str, object] = {}
         advice = f"The arguments are: {', '.join(offered) or 'none'}."
@@ -76,11 +77,10 @@ class AgentTool:
             if isinstance(value, str) and offered[name]["type"] in ("array", "object"):
                 with suppress(ValueError):  # Some clients send these as JSON text. Validation reports any other text.
                     value = from_json(value)
-            if value is not None:
-                given[name] = value
+            given[name] = value
 
         try:
-            return self._model.model_validate(given)
+            return self._model.model_validate(_omit_empty(given))
         except ValidationError as error:
             raise convert_validation_error(error, advice) from error
 
@@ -162,6 +162,16 @@ class AgentTool:
         inside = [argument.removeprefix(prefix) for argument in self.arguments if argument.startswith(prefix)]
         names = [argument.partition(".")[0] for argument in inside]
         return {name: prefix + name for name in names}
+
+
+def _omit_empty(value: Any) -> Any:
+    """Return JSON data without what is null or empty, at any depth. Models and proxies send that for "omitted"."""
+    if isinstance(value, dict):
+        fields = {name: _omit_empty(field) for name, field in value.items()}
+        return {name: field for name, field in fields.items() if field not in _EMPTY}
+    if isinstance(value, list):
+        return [item for item in map(_omit_empty, value) if item not in _EMPTY]
+    return value
 
 
 def _get_own_person(access: Access) -> str:

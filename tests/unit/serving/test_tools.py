@@ -40,11 +40,23 @@ def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
     assert parse(ROOM | {"participants": '["ana", "ben"]', "secret": None}) == parse(ROOM)
 
 
+def test_an_empty_argument_is_omitted_at_any_depth() -> None:
+    parse = TOOLS["open_room"].parse_arguments
+    room = {"project": "club", "question": "Pizza or sushi?"}
+    empty = {"title": "", "closes_at": "", "goal": "", "participants": [], "issues": "[]", "period": {"start": ""}}
+    assert parse(room | empty) == parse(room)
+
+    padded = parse(room | {"issues": [{"name": "Food", "kind": "", "options": [], "due": None}], "secret": False})
+    assert padded == parse(room | {"issues": [{"name": "Food"}], "secret": False})
+    assert "secret" in padded.model_fields_set
+
+
 @pytest.mark.parametrize(
     ("tool", "arguments", "problem"),
     [
         ("open_room", ROOM | {"participants": "ana and ben"}, "participants"),
         ("open_room", ROOM | {"question": "?" * 2001}, "at most 2000"),
+        ("open_room", ROOM | {"project": ""}, "project"),
         ("open_room", ROOM | {"confirm": True}, "no argument 'confirm'"),
         ("tell_twin", {"message": "Hello", "asker": "ben"}, "no argument 'asker'"),
         ("cast_vote", {"room_id": "r"}, "Give `answers`"),
