@@ -11,7 +11,7 @@ from typing import Any, override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
-from autogen_agentchat.messages import BaseChatMessage, TextMessage
+from autogen_agentchat.messages import BaseChatMessage, HandoffMessage, TextMessage
 from autogen_core import CancellationToken
 from pydantic import ValidationError
 
@@ -70,6 +70,7 @@ class TwinAgent(BaseChatAgent):
     @property
     @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
+        # Without `HandoffMessage`, a `Swarm` refuses to start with a twin, which would have nobody to hand back to.
         return (TextMessage,)
 
     @override
@@ -84,7 +85,12 @@ class TwinAgent(BaseChatAgent):
         text = await turn or NOTHING_TO_ADD
 
         self._conversation += [*heard, _Line(speaker=self.name, text=text, is_yours=True)]
-        return Response(chat_message=TextMessage(content=text, source=self.name, metadata={_BY_TWIN: "true"}))
+        metadata = {_BY_TWIN: "true"}
+        for message in reversed(messages):
+            if isinstance(message, HandoffMessage) and message.target == self.name:  # In a Swarm, it must hand back.
+                answer = HandoffMessage(content=text, source=self.name, target=message.source, metadata=metadata)
+                return Response(chat_message=answer)
+        return Response(chat_message=TextMessage(content=text, source=self.name, metadata=metadata))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:

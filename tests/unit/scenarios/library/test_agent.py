@@ -7,8 +7,10 @@ from threading import Event
 from typing import Any
 
 import pytest
-from autogen_agentchat.base import TaskResult
-from autogen_agentchat.teams import RoundRobinGroupChat, SelectorGroupChat
+from autogen_agentchat.agents import BaseChatAgent
+from autogen_agentchat.base import Response, TaskResult
+from autogen_agentchat.messages import HandoffMessage
+from autogen_agentchat.teams import RoundRobinGroupChat, SelectorGroupChat, Swarm
 from autogen_core import CancellationToken
 from autogen_ext.models.replay import ReplayChatCompletionClient
 
@@ -60,6 +62,29 @@ async def test_offline_a_twin_quotes_no_secret_and_answers_no_twin() -> None:
     question = "Sushi, or something with peanuts?"
     assert list_texts(await team.run(task=question))[1:] == ["I love sushi.", NOTHING_TO_ADD]
     assert list_texts(await team.run()) == [NOTHING_TO_ADD, NOTHING_TO_ADD]
+
+
+class Planner(BaseChatAgent):
+    """Hands the same question to Ana and to Ben in turn."""
+
+    produced_message_types = (HandoffMessage,)
+
+    async def on_reset(self, cancellation_token: CancellationToken) -> None:
+        pass
+
+    async def on_messages(self, messages: Any, cancellation_token: CancellationToken) -> Response:
+        target = "Ben" if messages[-1].source == "Ana" else "Ana"
+        return Response(chat_message=HandoffMessage(source=self.name, target=target, content="Sushi or pizza?"))
+
+
+async def test_in_a_swarm_a_twin_answers_and_hands_back() -> None:
+    agents = [Twin("Ana", "I love sushi.").as_agent(), Twin("Ben", "I love pizza.").as_agent()]
+    result = await Swarm([Planner("planner", "Plans."), *agents], max_turns=5).run(task="Dinner")
+
+    assert [message.source for message in result.messages] == ["user", "planner", "Ana", "planner", "Ben", "planner"]
+    assert list_texts(result)[2] == "I love sushi."
+    with pytest.raises(ValueError, match="first participant"):
+        Swarm(agents)
 
 
 async def test_an_agent_follows_what_its_twin_learns_and_forgets() -> None:
