@@ -39,7 +39,7 @@ from parley.errors import LlmError
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import PreferenceStated, Retracted
-from parley.identity import make_chat_key, new_transaction, twin_address
+from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
@@ -331,12 +331,11 @@ class VolatileTwin:
         """Build the event for the person's next message in a chat session."""
         turns = await self.journal.read_turns(self.person.uid, session, last=1)
         number = turns[0].event.turn + 1 if turns else 1
-        while await self.journal.find(twin_address(self.person.uid), make_chat_key(session, str(number), "person")):
-            number += 2  # An exchange that was erased on saving has kept its keys.
+        version = await self.journal.head(twin_address(self.person.uid)) + 1  # An erased turn frees its number.
         turn = ChatTurnInput(
             person=self.person,
             session_id=session,
-            message_id=str(number),
+            message_id=str(version),
             role="person",
             sender=self.person.uid,
             turn=number,

@@ -1,4 +1,4 @@
-"""What becomes of a twin's event that refers to erased ones. A server and the library share it."""
+"""What becomes of a twin's event that refers to erased ones."""
 
 from collections.abc import Container, Mapping, Set
 

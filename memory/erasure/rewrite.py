@@ -1,10 +1,11 @@
 """Rewrites the journal for an erasure. Nothing else changes stored events."""
 
 import sys
+from abc import ABC, abstractmethod
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from pathlib import Path
-from typing import Any
+from typing import Any, override
 
 from psycopg import AsyncCursor
 
@@ -26,7 +27,40 @@ STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_te
 }
 
 
-class JournalRewrite:
+class EventRewrite(ABC):
+    """What erasing from one twin's events needs of a journal, in Postgres or in memory.
+
+    Attributes:
+        blanked: The former IDs of blanked events.
+        blanked_keys: The keys of the statements among them.
+        replaced: The new version of each replaced event, by ID.
+        since: The `ordinal` of the oldest erased event. Nothing written before it can derive from what is erased.
+    """
+
+    def __init__(self) -> None:
+        self.blanked: set[str] = set()
+        self.blanked_keys: set[str] = set()
+        self.replaced: dict[str, StoredEvent] = {}
+        self.since = sys.maxsize
+
+    @abstractmethod
+    async def fetch_events(self, name: str, /, **parameters: Any) -> list[StoredEvent]:
+        """Return the events that the statement of this name in `statements.sql` selects."""
+
+    @abstractmethod
+    async def load_events(self, ids: Collection[str]) -> list[StoredEvent]:
+        """Return the existing events with these IDs, ordered by stream and version."""
+
+    @abstractmethod
+    async def blank(self, ids: Collection[str]) -> None:
+        """Replace events, and the answers to chat messages among them, with empty placeholders."""
+
+    @abstractmethod
+    async def replace(self, original: StoredEvent, event: Event) -> None:
+        """Overwrite an event's payload, unless nothing changes. Raises ValidationError if it could not be read back."""
+
+
+class JournalRewrite(EventRewrite):
     """Changes the journal in one transaction, and records what the projections must drop.
 
     Statement names refer to `statements.sql`.
@@ -35,23 +69,16 @@ class JournalRewrite:
         transaction_id: The correlation ID of the rows written.
         touched: The kind of each blanked or replaced event, by stream and former ID.
         restored: By stream, the IDs of unchanged events that the projections must write again.
-        blanked: The former IDs of blanked events.
-        blanked_keys: The keys of the statements among them.
-        since: The `ordinal` of the oldest erased event. Nothing written before it can derive from what is erased.
-        replaced: The new version of each replaced event, by ID.
         removed: Row counts for the receipt.
         fenced: Addresses whose owners hold stale state.
     """
 
     def __init__(self, connection: Connection) -> None:
+        super().__init__()
         self._connection = connection
         self.transaction_id = new_transaction()
         self.touched: defaultdict[str, dict[str, str]] = defaultdict(dict)
         self.restored: defaultdict[str, set[str]] = defaultdict(set)
-        self.blanked: set[str] = set()
-        self.blanked_keys: set[str] = set()
-        self.since = sys.maxsize
-        self.replaced: dict[str, StoredEvent] = {}
         self.removed: Counter[str] = Counter()
         self.fenced: set[str] = set()
 
@@ -73,12 +100,12 @@ class JournalRewrite:
         """Run a named statement that selects one column, and return its values as strings."""
         return [str(id) for (id,) in await self.fetch_all(name, **parameters)]
 
+    @override
     async def fetch_events(self, name: str, /, **parameters: object) -> list[StoredEvent]:
-        """Run a named statement that selects event IDs, and return those events."""
         return await self.load_events(await self.fetch_ids(name, **parameters))
 
+    @override
     async def load_events(self, ids: Collection[str]) -> list[StoredEvent]:
-        """Return the existing events with these IDs, ordered by stream and version."""
         if not ids:
             return []
         return [parse_stored_event(row) for row in await self.fetch_all("events_by_id", ids=list(ids))]
@@ -108,8 +135,8 @@ class JournalRewrite:
         """Add an event to the end of its stream."""
         return await append_within(self._connection, new, self.transaction_id)
 
+    @override
     async def blank(self, ids: Collection[str]) -> None:
-        """Replace events, and the answers to chat messages among them, with empty placeholders."""
         if not ids:
             return
 
@@ -124,8 +151,8 @@ class JournalRewrite:
             self.blanked.add(id)
             self.removed["journal"] += 1
 
+    @override
     async def replace(self, original: StoredEvent, event: Event) -> None:
-        """Overwrite an event's payload, unless nothing changes. Raises ValidationError if it could not be read back."""
         if event == original.event:
             return
 

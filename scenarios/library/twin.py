@@ -25,10 +25,10 @@ from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
 from scenarios.library.advice import Recommendation
-from scenarios.library.forgetting import drop_erased, erase_forgotten
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
+from scenarios.volatile_erasure import drop_erased, erase_for_saving
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_twin import VolatileTwin
 
@@ -390,7 +390,7 @@ class Twin:
         memory = self.core.twin.memory
         await memory.catch_up()
         journal = await self.core.read_events()
-        events = erase_forgotten(journal, memory.fold.state)
+        events = await erase_for_saving(journal, memory.fold)
         return SavedTwin(
             person=self._person,
             note_count=self._note_count,

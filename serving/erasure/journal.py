@@ -1,7 +1,6 @@
 """The Postgres part of each kind of erasure, which commits together with its pending work."""
 
 import asyncio
-import re
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import datetime
@@ -9,17 +8,22 @@ from datetime import datetime
 from actors.profile.memories import build_memories
 from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
-from memory.erasure.payloads import dump_event, get_event_id
-from memory.erasure.references import blank_answer
+from memory.erasure.dependents import (
+    erase_answers,
+    erase_dependents,
+    erase_reasoning,
+    remove_erased_keys,
+)
 from memory.erasure.rewrite import JournalRewrite
 from memory.erasure.sentences import SentenceRedactor
+from memory.erasure.words import HAS_SEVERAL_SENTENCES, erase_forgotten, load_own_events, redact_event
 from memory.files.originals import OriginalStore
 from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileAuthors
 from memory.postgres import parse_row
 from parley.errors import RequestError
 from parley.events.base import Event
-from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
-from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, ItemImported
+from parley.events.chat import ChatTurn
+from parley.events.imports import AppointmentImported, EntitiesFound
 from parley.events.project import MessagePosted, NoteAdded, PassageShared
 from parley.events.room import ResultReached
 from parley.events.twin import (
@@ -40,19 +44,9 @@ from parley.profile.claims import fingerprint_claim
 from parley.profile.entries import Statement
 from parley.profile.restrictions import Restrictions
 from parley.profile.withheld import fingerprint_statements, fingerprint_texts
-from serving.erasure.dependents import (
-    erase_answers,
-    erase_dependents,
-    erase_reasoning,
-    remove_erased_keys,
-)
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_quoted_questions, erase_sources
 
-_UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_HAS_SEVERAL_SENTENCES = (
-    ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
-)
 _CITED_KINDS = (NoteAdded.get_kind(), MessagePosted.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
 _ADOPTED = (
     "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
@@ -402,17 +396,14 @@ class JournalErasure:
         rewrite.removed.update(upload=len(transactions), upload_file=len(dropped))
         return transactions
 
-    async def _load_own_events(self, ids: Iterable[str]) -> list[StoredEvent]:
-        """Load the events behind these evidence IDs, ignoring any that are not in the person's own stream."""
-        found = await self._rewrite.load_events([id for id in map(get_event_id, ids) if _UUID.fullmatch(id)])
-        return [stored for stored in found if stored.stream == twin_address(self._person)]
-
     async def _erase_memory(self, id: str) -> None:
         """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text.
 
         The ID of a post or a comment stands for the twin's copy, which is no longer listed once it is withdrawn.
         """
-        for origin in await self._load_own_events([id, derive_post_id(self._person, id)]):
+        for origin in await load_own_events(
+            self._rewrite, twin_address(self._person), [id, derive_post_id(self._person, id)]
+        ):
             event = origin.event
             if isinstance(event, PreferenceStated) and event.copy_of:
                 await self._erase_memory(event.copy_of)  # It has the whole sentence, and takes the copy with it.
@@ -427,11 +418,11 @@ class JournalErasure:
             sentences = SentenceRedactor([*quotes, _get_title(event)])
 
             is_part_of_turn = isinstance(event, ChatTurn) and part
-            if not (is_part_of_turn or isinstance(event, _HAS_SEVERAL_SENTENCES)):
+            if not (is_part_of_turn or isinstance(event, HAS_SEVERAL_SENTENCES)):
                 await self._rewrite.blank([str(origin.id)])
             found = await self._rewrite.fetch_events("containing", person=self._person, patterns=sentences.filters)
             for stored in found:
-                await self._redact_event(stored, sentences, near=_is_near(stored, origin))
+                await redact_event(self._rewrite, stored, sentences, near=_is_near(stored, origin))
             await self._redact_files(sentences, get_file_hash(event))
 
             if self._pending.holes:
@@ -450,40 +441,6 @@ class JournalErasure:
         key = f"silenced:{self._rewrite.transaction_id}"
         await self._rewrite.append(NewEvent(stream=stream, key=key, occurred_at=self._now, event=event))
         self.remains.append(_KEPT_AS_HASH)
-
-    async def _redact_event(self, stored: StoredEvent, sentences: SentenceRedactor, *, near: bool) -> None:
-        """Blank the sentences in an event, or erase all of it if its kind cannot do without them.
-
-        Args:
-            near: Whether the event comes from the same message or file, where matching is less strict.
-        """
-        rewrite = self._rewrite
-        event = stored.event
-        original = dump_event(event)
-        redacted = sentences.redact(original, near=near)
-        if redacted == original or isinstance(event, Corrected):  # A correction is erased with its entries.
-            return
-
-        if isinstance(event, MessageAnswered):
-            await rewrite.replace(stored, blank_answer(event))
-        elif isinstance(event, MessageSent):
-            await self._replace_message(stored, MessageSent.model_validate(redacted))
-        elif isinstance(event, _HAS_SEVERAL_SENTENCES | AppointmentImported | TimeBooked):
-            await rewrite.replace(stored, event.model_validate(redacted))
-        else:
-            await rewrite.blank([str(stored.id)])
-
-    async def _replace_message(self, stored: StoredEvent, redacted: MessageSent) -> None:
-        """Store a redacted chat message and blank the answers to it, or erase the message if no text is left."""
-        rewrite = self._rewrite
-        ids = [str(stored.id)]
-        if not redacted.content.strip():
-            await rewrite.blank(ids)
-            return
-
-        await rewrite.replace(stored, redacted)
-        for answer in select(await rewrite.fetch_events("answers_to", ids=ids), MessageAnswered):
-            await rewrite.replace(answer, blank_answer(answer.event))
 
     async def _redact_files(self, sentences: SentenceRedactor, origin: str | None) -> None:
         """Note the sentences' byte ranges in the person's files for blanking, and drop the entities named there.
@@ -509,28 +466,13 @@ class JournalErasure:
             await rewrite.replace(stored, stored.event.replace(mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
-        """Make the "forget" request with this event ID permanent, except for what the person has undone.
+        """Make the "forget" request with this event ID permanent. Events from files and posts stay, but hidden."""
+        for request in select(await load_own_events(self._rewrite, twin_address(self._person), [id]), Forgotten):
+            self._forgotten_ids += await erase_forgotten(self._rewrite, request, stays=_is_from_file_or_post)
 
-        What it covers from chats is erased. Events from files and posts are kept, but stay hidden.
-        """
-        rewrite = self._rewrite
-        for request in select(await self._load_own_events([id]), Forgotten):
-            final = request.event.replace(awaits_erasure=False)
-            for undo in select(await rewrite.fetch_events("undo_events", stream=request.stream, id=id), Forgotten):
-                ids = [event_id for event_id in final.ids if event_id not in undo.event.restores]
-                final = final.replace(ids=ids, remainders=(), silenced=())
-                await rewrite.replace(undo, undo.event.replace(restores=()))
-            await rewrite.replace(request, final)
 
-            self._forgotten_ids += final.ids
-            forgotten = await self._load_own_events(final.ids)
-            from_chat = [stored for stored in forgotten if not (get_file_hash(stored.event) or _find_post(stored))]
-            if final.silenced or from_chat != forgotten or select(from_chat, Forgotten):
-                rewrite.since = 0  # The words may be older than any event that changes.
-
-            await rewrite.blank([str(stored.id) for stored in from_chat if not isinstance(stored.event, Forgotten)])
-            for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
-                await rewrite.replace(earlier, earlier.event.replace(remainders=()))
+def _is_from_file_or_post(stored: StoredEvent) -> bool:
+    return bool(get_file_hash(stored.event) or _find_post(stored))
 
 
 def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent]) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from memory.erasure.dependents import erase_answers
 from memory.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
@@ -12,7 +13,6 @@ from parley.events.twin import WordsPosted
 from parley.identity import new_pseudonym, parse_owner
 from parley.journal import StoredEvent, select, select_events
 from parley.rooms.debate import Withdrawal
-from serving.erasure.dependents import erase_answers
 from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_evidence
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from memory.erasure.references import blank_answer, prune_superseded, strip_erased
-from memory.erasure.rewrite import JournalRewrite
+from memory.erasure.rewrite import EventRewrite, JournalRewrite
 from parley.events.chat import MessageAnswered
 from parley.events.twin import (
     PreferenceStated,
@@ -12,7 +12,7 @@ from parley.identity import parse_owner, twin_address
 from parley.journal import select, select_events
 
 
-async def erase_dependents(rewrite: JournalRewrite) -> None:
+async def erase_dependents(rewrite: EventRewrite) -> None:
     """Erase or rewrite events, transitively, until none cites erased events or quotes erased text."""
     followed: set[str] = set()
     while pending := {*rewrite.blanked, *rewrite.replaced} - followed:
@@ -47,7 +47,7 @@ async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
         await rewrite.replace(stored, blank_answer(stored.event))
 
 
-async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
+async def remove_erased_keys(rewrite: EventRewrite, person: str) -> None:
     """Remove keys such as "allergy:peanut" from `supersedes` once no statement has them: they reveal erased values."""
     stream = twin_address(person)
     superseding = await rewrite.fetch_events("superseding", stream=stream, keys=list(rewrite.blanked_keys))
