@@ -308,3 +308,16 @@ async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, 
     assert reply["evidence"] == ["I am allergic to peanuts."]
     broken = client.http.post("/mcp", content="{", headers={"content-type": "application/json"})
     assert (broken.status_code, broken.json()["error"]["code"]) == (400, -32700)
+
+
+async def test_a_poll_that_an_agent_opens_closes_once_all_have_agreed(
+    server: RunningServer, client: ApiClient, team: Team
+) -> None:
+    async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
+        asked = {"project": team.id, "question": "Grilled corn or soup?", "mode": "poll", "wait_for_people": True}
+        room = (await call_tool(ana, "open_room", **asked, closes_at="", participants=[]))["room_id"]
+        for agent in (ana, ben):
+            seen = await call_tool(agent, "get_room", room_id=room)
+            assert seen["status"] == "open"
+            await call_tool(agent, "accept_ballot", room_id=room, version=seen["you"]["ballot"]["version"])
+        assert (await call_tool(ana, "get_room", room_id=room))["status"] == "closed"
