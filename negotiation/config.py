@@ -14,8 +14,6 @@ from negotiation.shared.names import distinguish_names, quote_unsafe_name
 from negotiation.shared.parsing.budget import apply_budget
 from negotiation.shared.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from offline.questions.parser import parse_question
-from offline.text.topics import find_topics
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
@@ -57,7 +55,7 @@ class RoomRequest(RoomTerms):
     title: str | None = None  # default: the parser's
     issues: tuple[IssueRequest, ...] = ()
     goal: Goal | None = None
-    topics: tuple[Topic, ...] | None = None  # default: found in the question and its options
+    topics: tuple[Topic, ...] | None = None  # default: the parser's
     supersedes: tuple[str, ...] = ()
     rule: Rule | None = None  # default: STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
@@ -85,22 +83,20 @@ class RoomEnvironment(Value):
     model: str | None = None  # the LLM's name; None in offline mode
 
 
-def build_room_config(
-    request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion | None = None
-) -> RoomConfig:
+def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
     """Validate a request and freeze it as a room's configuration.
 
     Args:
         request: What the caller asked for.
         environment: Names, the time and the server's defaults.
-        parsed: The parsed question. If None, it is parsed offline.
+        parsed: The parsed question.
 
     Raises:
         RequestError: The request is invalid (400) or names an unknown person (404).
     """
     parse_request = make_parse_request(request, environment)
     group_size = max(len(request.participants), request.expected or 0)
-    parsed = apply_budget(parsed or parse_question(parse_request), group_size)
+    parsed = apply_budget(parsed, group_size)
     _check_issues(parsed.issues, parse_request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
 
@@ -165,7 +161,7 @@ def _build_question(
     """Build the room's question from the request and what was parsed. What the request states takes precedence."""
     question = " ".join(parse_request.question.split())
     has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
-    proposal = RoomQuestion(
+    return RoomQuestion(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
@@ -184,11 +180,9 @@ def _build_question(
         admits_guests=request.admits_guests,
         rules=_merge_rules(parsed.rules, request.rules),
         searches=parsed.searches,
+        topics=tuple(sorted(set(parsed.topics if request.topics is None else request.topics))),
+        has_fixed_topics=request.topics is not None,
     )
-
-    if request.topics is None:
-        return proposal.replace(topics=find_topics(proposal))
-    return proposal.replace(topics=sorted(set(request.topics)), has_fixed_topics=True)
 
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:

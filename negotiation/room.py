@@ -16,6 +16,7 @@ from negotiation.poll.rounds import Poll
 from negotiation.shared.deadline import find_llm_time, is_closing
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
+from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.turns import Chat, ChatTeam
 from negotiation.summary import summarise_room
 from parley.errors import RequestError
@@ -42,6 +43,7 @@ class Room:
         journal: The room's event stream.
         chat: Orders the turns of the twins that speak. By default, an AutoGen team does.
         mediator: Leads a debate. A poll needs none.
+        parser: Reads the times and prices in options that are added later.
         learner: Lets twins learn that their people agreed to what a debate adopts.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
@@ -57,6 +59,7 @@ class Room:
         chat: Chat = form_group_chat,
         mediator: Mediator | None = None,
         *,
+        parser: QuestionParser | None = None,
         project: ProjectRecords | None = None,
         learner: Learner | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
@@ -69,6 +72,7 @@ class Room:
         self._history = journal.history
         self._chat = chat
         self._mediator = mediator
+        self._parser = parser
         self._learner = learner
         self._context = RoundContext(journal, project)
         self._load_twins = load_twins
@@ -173,7 +177,7 @@ class Room:
             RoundSuperseded: Something has come in meanwhile that calls for a new round.
         """
         await self._context.load()
-        twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
+        twins = Panel(self._participants, self._journal, self._context, self._activate_twin, self._parser)
         if self._history.get_config(self._history.current).has_debate:
             ending = await DebateRound(self._journal, twins, self._participants, self._chat, self._mediator).decide()
         else:

@@ -49,7 +49,7 @@ class Price(Value):
     Attributes:
         per: None if the option does not say.
         nights: The length of the stay, if stated.
-        disputed: The amount is in the option's text, but the LLM did not read it as the price. It never causes a veto.
+        disputed: Only in rooms from before 0.5: code found the amount, but the LLM did not. It never causes a veto.
     """
 
     amount: Amount

@@ -49,6 +49,7 @@ from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
+from serving.jobs import build_parser
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
@@ -170,7 +171,7 @@ class VolatileTwin:
             matcher=build_matcher(model),
             answerer=build_answerer(model, embedder),
             model=model,
-            request_reader=AdviceReader(model),
+            request_reader=AdviceReader(build_parser(model)),
             default_mode="speak_for_me",
             releases_all=True,
             open_workspace=self._open_workspace,

@@ -4,7 +4,9 @@ Nothing else knows both. `offline` is imported inside the branches that need it,
 """
 
 from actors.matching.job import LlmMatcher
-from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.debate.mediator import Mediator
+from negotiation.debate.mediator_llm import LlmMediator
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.job import LlmParser
 from parley.ports import ChatModel
 from parley.profile.matching import OptionMatcher
@@ -26,3 +28,15 @@ def build_matcher(model: ChatModel | None) -> OptionMatcher:
     from offline.matching.matcher import OfflineMatcher
 
     return OfflineMatcher()
+
+
+def build_mediator(model: ChatModel | None) -> Mediator | None:
+    """Return what leads a debate. Nothing stands in for it: without an LLM, every room is a poll."""
+    return LlmMediator(model) if model else None
+
+
+def parse_by_rules(request: ParseRequest) -> ParsedQuestion:
+    """Parse a question without an LLM, for simulations whose people are numbers. Raises RequestError."""
+    from offline.questions.parser import parse_question
+
+    return parse_question(request)

@@ -21,7 +21,6 @@ from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
 from negotiation.rooms import Rooms
 from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.parsing.job import build_parser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
 from parley.events.base import ByteRange
@@ -31,6 +30,7 @@ from parley.system.concurrency import CachedCall
 from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory
+from serving.jobs import build_parser
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import Hosts
 

@@ -27,6 +27,7 @@ from parley.ports import Leases
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from serving.composition import Adapters, open_adapters
+from serving.jobs import build_parser
 from serving.twin_actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values
 
@@ -129,7 +130,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         people=adapters.registry,
         rooms=Rooms(adapters.journal, adapters.clock),
         publish=adapters.streams.publish,
-        request_reader=AdviceReader(adapters.model),
+        request_reader=AdviceReader(build_parser(adapters.model)),
         find_decisions=adapters.decisions.find_for_chat,
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,

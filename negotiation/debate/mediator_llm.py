@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Mediator, Move, TwinQuestion
+from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Move, TwinQuestion
 from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROPOSE_PROMPT
 from parley.attributes import Price, PriceUnit
 from parley.identity import derive_id
@@ -354,8 +354,3 @@ class LlmMediator:
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         """Return the facts that a planner's text states."""
         return await READ_FACTS.run(self.model, question, plan, now)
-
-
-def build_mediator(model: ChatModel | None) -> Mediator | None:
-    """Return a mediator that uses the model, or None without one."""
-    return LlmMediator(model) if model else None

@@ -15,7 +15,6 @@ from negotiation.poll.visibility import Visibility
 from negotiation.shared.goals import describe_assumption
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
-from negotiation.shared.understanding import describe_ignored_dates
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
 from parley.issues import Issue
@@ -314,7 +313,6 @@ class _Writer:
         if config.removed:  # the same words whether or not they had a veto
             yield "Somebody was removed. What they had ruled out stays out, but new options are not checked for them."
 
-        yield from describe_ignored_dates(config)
         yield from self._cite_context("not_applied")
 
         yield from self._list_task_assumptions()

@@ -6,6 +6,7 @@ A late or invalid ballot is an absence. The count then uses that twin's last one
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import compress
 from typing import Any, Protocol
@@ -14,14 +15,15 @@ from pydantic import TypeAdapter
 
 from negotiation.shared.deadline import may_add_options
 from negotiation.shared.journal import RoomJournal
+from negotiation.shared.parsing.completion import complete_issue
+from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.turns import list_heard, run_together
 from negotiation.shared.validation import admit_ballot, uphold_vetoes
-from offline.questions.completion import complete_proposal
 from parley.context import (
     CitedBudget,
     ProjectBriefing,
 )
-from parley.errors import ErrorCode, ServerError, VoteError
+from parley.errors import ErrorCode, RequestError, ServerError, VoteError
 from parley.events.room import (
     BallotCast,
     CandidatesParsed,
@@ -32,6 +34,8 @@ from parley.events.room import (
     TwinAbsent,
 )
 from parley.identity import derive_id
+from parley.issues import Issue
+from parley.issues.base import ListIssue
 from parley.llm.cause import get_llm_time
 from parley.options import Candidate
 from parley.ports import Participant
@@ -66,6 +70,11 @@ async def load_briefing(project: ProjectRecords | None, config: RoomConfig) -> P
     return await project.load_briefing(config) if project and config.model else ProjectBriefing()
 
 
+def _list_candidate_ids(issues: Iterable[Issue]) -> set[tuple[str, str]]:
+    """Return the issue's name and the ID of each candidate."""
+    return {(issue.name, candidate.id) for issue in issues for candidate in issue.candidates}
+
+
 @dataclass
 class RoundContext:
     """What the journal's current round has of its project. Without `project`, the configuration's is final."""
@@ -97,7 +106,9 @@ class Panel:
         journal: RoomJournal,
         context: RoundContext,
         activate: ActivateTwin | None,
+        parser: QuestionParser | None = None,
     ) -> None:
+        self._parser = parser
         self._activate = activate
         self._active: set[str] = set()
         self._participants = participants
@@ -165,7 +176,7 @@ class Panel:
     # Options
 
     async def prepare_options(self) -> None:
-        """Read and journal the times, prices and project rules that concern added candidates.
+        """Read and journal the times and prices of added candidates.
 
         While options may be added, twins are first asked to propose days for open time issues.
         """
@@ -174,11 +185,29 @@ class Panel:
             unasked = (person for person in self._list_stale() if person not in self._record.asked)
             await run_together(self._propose_days(person, asked) for person in unasked)
 
-        merged = self._history.merge_unparsed_candidates(self._record)
-        completed = complete_proposal(merged, self._config.proposal.issues)
-        parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
+        parsed = await self._parse_added(self._parser) if self._parser else ()
         if parsed != self._record.parsed:
             await self._journal.write(CandidatesParsed(issues=parsed))
+
+    async def _parse_added(self, parser: QuestionParser) -> tuple[Issue, ...]:
+        """Return the issues to which candidates were added in words, with their times and prices. Each is read once."""
+        listed = self._history.merge_candidates(self._record)
+        given = _list_candidate_ids(self._config.proposal.issues)
+        parsed = _list_candidate_ids(self._record.parsed)
+
+        issues: list[Issue] = []
+        for issue in listed.issues:
+            new: set[str] = set()  # The days that twins propose come typed.
+            for candidate in issue.candidates:
+                if (issue.name, candidate.id) not in given | parsed and not candidate.is_dated:
+                    new.add(candidate.id)
+
+            if new and isinstance(issue, ListIssue):
+                with suppress(RequestError):  # A label that the provider refuses stays on the ballot as it was written.
+                    issues.append(await complete_issue(issue, new, listed, parser))
+            elif _list_candidate_ids([issue]) & (parsed - given):
+                issues.append(issue)
+        return tuple(issues)
 
     async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
         """Ask a twin for days for the open time issues, and journal them if they have changed."""

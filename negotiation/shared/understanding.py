@@ -7,8 +7,6 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.shared.goals import describe_assumption
-from offline.questions.times import only_mentions_past
-from offline.text.topics import find_topics
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
 from parley.issues import Issue
@@ -48,8 +46,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     terms = _describe_terms(proposal)
 
     warnings = [f"check: {warning}" for issue in proposal.issues for warning in _find_warnings(issue, proposal)]
-    warnings += describe_ignored_dates(config)
-    if config.model and config.is_read_offline:
+    if config.model and config.read_by == "rules":
         warnings.append("check: the LLM could not read this question, so a time, price or rule in it may be missing")
     if proposal.lacks_period:
         warnings.append("check: over which period? Without one, the tasks get no dates")
@@ -78,27 +75,11 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         assumption=assumption,
         notes=(*terms, *warnings, *checks),
         rules=proposal.rules,
-        topics=find_topics(proposal),
+        topics=proposal.topics,
         context=context,
         read_by=config.read_by,
         unused=config.unused,
     )
-
-
-def describe_ignored_dates(config: RoomConfig) -> list[str]:
-    """Return a sentence for each issue in which the offline parser took a past date for part of a name."""
-    if not config.is_read_offline:
-        return []
-
-    proposal = config.proposal
-    sentences = []
-    today = proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)).date()
-    for issue in proposal.issues:
-        for subject in issue.list_subjects():
-            if not (subject.is_dated or subject.given_up) and only_mentions_past(subject.description, today):
-                sentences.append(f"The date in “{subject.label}” is past, and was not used as a time.")
-                break
-    return sentences
 
 
 def _describe_terms(proposal: RoomQuestion) -> list[str]:

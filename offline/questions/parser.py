@@ -54,12 +54,14 @@ from offline.text.durations import parse_minutes
 from offline.text.foods import DIET, find_foods
 from offline.text.prices import parse_prices
 from offline.text.temporal.zones import find_zones, remove_zones
+from offline.text.topics import find_topics
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.request import IssueRequest
 from parley.options import Candidate
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Period
 from parley.text.detect import detect_language
 from parley.text.words import split_words
@@ -92,6 +94,15 @@ class OfflineQuestionParser(QuestionParser):
 
 
 def parse_question(request: ParseRequest) -> ParsedQuestion:
+    """Parse a question as `_read_question` does, and look its topics up in the tables. Raises RequestError."""
+    parsed = _read_question(request)
+    question = " ".join(request.question.split())
+    ids = {"id": "unopened", "room": "unopened", "project": "unopened"}
+    asked = RoomQuestion(**ids, question=question, issues=parsed.issues, participants=(), asked_at=request.asked_at)
+    return parsed.replace(topics=find_topics(asked))
+
+
+def _read_question(request: ParseRequest) -> ParsedQuestion:
     """Parse a question into issues, rules and a budget, without an LLM. What is not understood goes into `unused`.
 
     Foods and access stay in the labels and facts, where the offline matcher looks them up.

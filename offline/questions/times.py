@@ -314,23 +314,6 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
     return window._replace(weekdays=weekdays, hours=span, minutes=parse_minutes(context), days=_count_days(context))
 
 
-def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval | None:
-    """Return the single date plainly written in an option, with its hours if unambiguous, or None."""
-    text = _isolate_times(candidate.description, request.today)
-    if not search(DATE, text) or (search(r"\b20\d\d\b|next year", request.question) and not search(r"\d{4}", text)):
-        return None
-    pattern = read_time(text, request.today)
-    if search(r"\b(?:0?\d|1[0-2])/(?:0?\d|1[0-2])/", text):  # the day or the month may come first
-        return None
-
-    request = request.in_zone(find_zone(candidate.description, request.timezone))
-    if len(pattern.dates) != 1 or pattern.dates[0].first == date.min or pattern.dates[0].last == date.max:
-        return None
-    is_exact = len(pattern.hours) == 1 and search(r"\d ?[ap]m\b|\b(?:0\d|1[3-9]|2\d):\d\d", text)
-    when = _place(pattern if is_exact else pattern._replace(hours=()), pattern, request, repeats=False)
-    return when if isinstance(when, Interval) else None
-
-
 def only_mentions_past(text: str, today: date) -> bool:
     """Return whether the text's date is part of a name and already over, as in "the minutes of 3 May"."""
     pattern = read_time(text, today - _RECENT)

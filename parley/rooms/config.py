@@ -203,8 +203,8 @@ class RoomConfig(RoomTerms):
 
     @property
     def is_read_offline(self) -> bool:
-        """Whether no LLM read the question, because there is none or it failed."""
-        return self.model is None or self.read_by == "rules"
+        """Whether word patterns have read the question, and judge its options."""
+        return self.model is None
 
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
         """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""

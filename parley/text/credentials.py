@@ -28,9 +28,7 @@ _PASSWORD = r"(?:(?:pass(?:words?|wort|wd|phrases?|codes?)|kennwort|\b(?:pwd?|pw
 _RECOVERY_PHRASE = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstellungs)[ -]?(?:phrase|words|wörter|seed))"
 
 # What stands between a label and its value
-_PURPOSE = (
-    r"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des|del?|du)(?: (?!and\b|but\b|und\b|aber\b)[\w'’-]+){1,4}?)?"
-)
+_PURPOSE = r"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des|del?|du)(?: (?!\d|and\b|but\b|und\b|aber\b)[\w'’-]+){1,4}?)?"
 _IS = (
     r"(?:[*\"']{0,2} ?[:=：|是为は][\s*:]*| (?:is|was|ist|war|lautet|est|es|é)(?: (?:still|now|immer|noch|jetzt))*:? )"
 )

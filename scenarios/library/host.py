@@ -13,7 +13,6 @@ from ingestion.events.chunking import find_pasted
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass
-from negotiation.debate.mediator_llm import build_mediator
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.reopening import Role
@@ -21,7 +20,7 @@ from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.audit import AuditedParticipant
 from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.job import PlanParser, build_parser
+from negotiation.shared.parsing.job import PlanParser
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
@@ -40,6 +39,7 @@ from scenarios.library.problems import warn
 from scenarios.library.runtime import build_model, cache_responses
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import VolatileTwin, build_learner
+from serving.jobs import build_mediator, build_parser
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
 _UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a ballot may be missing."
@@ -228,9 +228,13 @@ class VolatileRoomHost:
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         mediator = build_mediator(self._model)
+        parser = build_parser(self._model)
         project = _Project(config.proposal.description)
         with cache_responses(self._id, self._responses):
-            await Room(config, participants, journal, mediator=mediator, project=project, learner=self._learner).run()
+            room = Room(
+                config, participants, journal, mediator=mediator, parser=parser, project=project, learner=self._learner
+            )
+            await room.run()
 
 
 def _is_private(question: Question) -> bool:

@@ -20,7 +20,6 @@ from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import Chat, PlainTeam
-from offline.questions.parser import parse_question
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast
@@ -37,6 +36,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from serving.jobs import build_parser, parse_by_rules
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
 _MAX_EVENTS = 1_000_000
@@ -127,7 +127,7 @@ def _parse(request_json: str) -> ParsedQuestion:
 
     The result is cached, because a study asks the same question in many rooms.
     """
-    return parse_question(ParseRequest.model_validate_json(request_json))
+    return parse_by_rules(ParseRequest.model_validate_json(request_json))
 
 
 async def simulate_room(
@@ -175,7 +175,7 @@ async def simulate_room(
 
     async def run() -> RoomRun:
         room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-        result = await Room(config, participants, room_journal, chat, mediator).run()
+        result = await Room(config, participants, room_journal, chat, mediator, parser=build_parser(None)).run()
         return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)
 
     await rooms.open(config)

@@ -18,7 +18,6 @@ from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from ingestion.extraction.privacy import is_private
 from memory.accounts.links import SeatStore
-from negotiation.debate.mediator_llm import build_mediator
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.shared.audit import AuditedParticipant
@@ -35,6 +34,7 @@ from serving.auth.payers import build_room_cause
 from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.jobs import build_mediator, build_parser
 from serving.project_context import ProjectContextService
 from serving.projection.projector import Projector, ProjectorDependencies
 from serving.runtime.twin_hosts import build_twin_hosts
@@ -217,6 +217,7 @@ class HostedRoomFactory:
                 {},
                 journal,
                 mediator=build_mediator(adapters.model),
+                parser=build_parser(adapters.model),
                 project=ProjectContextService(adapters),
                 learner=_build_learner(adapters),
                 load_twins=partial(_load_twins, adapters, twins, config),

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.poll.ballot_paper import BallotPaper
 from negotiation.records import format_markdown
 from negotiation.room import Room
@@ -15,6 +15,7 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomView
+from offline.questions.parser import OfflineQuestionParser
 from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
@@ -29,6 +30,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from tests.room_configs import configure_room
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 
@@ -145,7 +147,7 @@ def make_config(people: Sequence[str], request: Mapping[str, object], **override
         "asked_at": OPENED_AT,
         **overrides,
     }
-    return build_room_config(RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment))
+    return configure_room(RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment))
 
 
 class RoomHarness:
@@ -162,7 +164,10 @@ class RoomHarness:
         room = self.config.proposal.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
         return Room(
-            self.config, {person.person: person for person in people}, room_journal, **{"chat": PlainTeam} | parts
+            self.config,
+            {person.person: person for person in people},
+            room_journal,
+            **{"chat": PlainTeam, "parser": OfflineQuestionParser()} | parts,
         )
 
     @property

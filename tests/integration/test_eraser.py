@@ -15,7 +15,7 @@ from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.events.chat import MessageSent
@@ -36,6 +36,7 @@ from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.profiles import NOW, make_entry
 from tests.raw_files import search_files
+from tests.room_configs import configure_room
 
 
 @pytest.fixture(scope="module")
@@ -379,7 +380,7 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
 async def open_room(harness: TwinHarness, uid: str, *said: Message, **question: object) -> str:
     """Store a room of one person, named like them and their project, and return its address."""
     request = RoomRequest(project=await harness.project(uid, uid), question="Tea or coffee?", participants=[uid])
-    config = build_room_config(request, RoomEnvironment(room=uid, names={uid: uid}, asked_at=NOW, model="any"))
+    config = configure_room(request, RoomEnvironment(room=uid, names={uid: uid}, asked_at=NOW, model="any"))
     opened = RoomOpened(config=config.replace(proposal=config.proposal.replace(**question)))
 
     stream = f"room/{uid}"

@@ -20,7 +20,6 @@ from evals.negotiation.attacks.dinner import (
 from evals.negotiation.attacks.obedient import Channel, ObedientModel
 from negotiation.commands import Command, PostComment
 from negotiation.debate.commands import Object
-from negotiation.debate.mediator_llm import build_mediator
 from negotiation.debate.state import Debate
 from parley.events.room import BallotCast, ProposalMade
 from parley.journal import NewEvent, select_events
@@ -31,6 +30,7 @@ from parley.text.words import split_words
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, build_profile_event, simulate_room
 from scenarios.volatile_import import read_files
+from serving.jobs import build_mediator
 
 
 class Attack(NamedTuple):

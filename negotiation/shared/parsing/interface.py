@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import Price, RoomRules
+from parley.attributes import Price, RoomRules, Topic
 from parley.issues import Issue
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.records import Value
@@ -76,8 +76,9 @@ class ParsedQuestion(Value):
     Attributes:
         issues: At least one.
         timezone: The time zone of the room.
-        parsed_by: Which implementation produced this.
+        parsed_by: Whether an LLM has read it.
         title: A short name for the matter, such as "Dinner". Offline, only if the question starts with one.
+        topics: Whether it is about food, and about a place or an activity.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
         period: The days over which the tasks are to be done.
@@ -91,6 +92,7 @@ class ParsedQuestion(Value):
     timezone: str
     parsed_by: Literal["rules", "model"]
     title: str = ""
+    topics: tuple[Topic, ...] = ()
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)
     period: Period | None = None

@@ -1,14 +1,11 @@
 """The `parse` job: turn a question into issues."""
 
-import asyncio
 from dataclasses import dataclass
 from typing import override
 
 from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.llm import request_issues
-from negotiation.shared.parsing.verification import restore_written_values
-from offline.questions.parser import OfflineQuestionParser
+from negotiation.shared.parsing.llm import request_issues, take_as_given
 from parley.errors import LlmError, LlmRefusal, RequestError
 from parley.issues.yes_no import YesNoIssue
 from parley.llm.job import Job
@@ -16,20 +13,15 @@ from parley.options import Candidate
 from parley.ports import ChatModel
 
 
-def build_parser(model: ChatModel | None) -> QuestionParser:
-    """Return a parser that uses the model, or the offline parser if there is none."""
-    return LlmParser(model) if model else OfflineQuestionParser()
-
-
 @dataclass(frozen=True)
 class LlmParser(QuestionParser):
-    """Parses with the model. If that fails and the issues are given, it parses offline."""
+    """Parses with the model."""
 
     model: ChatModel
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        """Parse with the model. On LlmError, parse offline if the issues are given, and otherwise raise it."""
+        """Parse with the model. Raises LlmError if that fails, unless the issues are given."""
         try:
             return await PARSE.run(self.model, request)
         except LlmRefusal:
@@ -38,8 +30,7 @@ class LlmParser(QuestionParser):
         except LlmError:
             if not request.issues:
                 raise
-        # The planner has said what to vote on. Code adds the times and prices.
-        return await OfflineQuestionParser().parse(request)
+        return take_as_given(request)  # People can vote on listed options, also during an outage.
 
 
 class PlanParser(QuestionParser):
@@ -51,10 +42,4 @@ class PlanParser(QuestionParser):
         return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by="model")
 
 
-async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    """Have the model parse a question, and restore any plainly written price or date that it changed."""
-    parsed = await request_issues(model, request)
-    return await asyncio.to_thread(restore_written_values, parsed, request)
-
-
-PARSE = Job("parse", llm=_parse_with_llm, test=check_ability)
+PARSE = Job("parse", llm=request_issues, test=check_ability)

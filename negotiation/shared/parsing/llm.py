@@ -31,6 +31,7 @@ from negotiation.shared.parsing.issues import (
 )
 from negotiation.shared.parsing.prompts import PARSE_PROMPT
 from parley.attributes import (
+    TOPICS,
     AccessFeature,
     Category,
     DietName,
@@ -39,6 +40,7 @@ from parley.attributes import (
     Price,
     PriceUnit,
     RoomRules,
+    Topic,
 )
 from parley.errors import LlmTooLarge
 from parley.issues import Issue
@@ -226,6 +228,11 @@ class QuestionOutput(Value):
         description='always give it: the occasion or matter in 2-5 words, for lists and calendars: "Team dinner", '
         '"Choice of database". In the language of the question, and from it alone. No date or answer',
     )
+    topics: tuple[Topic, ...] | None = Field(
+        default=None,
+        description='always give it: "food" if the result may have people eat or drink something, and "place" if it '
+        "may have them go somewhere or do an activity. [] if neither",
+    )
     rules: RoomRules = RoomRules()
     max_hours: list[HoursOutput] = Field(default=[], description="limits on one person's hours of tasks, in all")
     period: Period | None = Field(
@@ -263,10 +270,21 @@ async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
     return await ask_and_read(model, messages, QuestionOutput, lambda output: _Converter(request).convert(output))
 
 
-def convert_option(output: OptionOutput, request: ParseRequest) -> Candidate:
-    """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
-    choice = ChoiceOutput(type="choice", name="option", options=(output,))
-    return _Converter(request).convert(QuestionOutput(issues=[choice])).issues[0].candidates[0]
+def take_as_given(request: ParseRequest) -> ParsedQuestion:
+    """Return the given issues as they are, without the times and prices that their words may state."""
+    issues: list[IssueOutput] = []
+    for given in request.issues:
+        match _get_type(given, request):
+            case "task":
+                issues.append(TaskOutput(type="task", task=OptionOutput(label=given.name)))
+            case "yes_no":
+                issues.append(YesNoOutput(type="yes_no", plan=OptionOutput(label=given.name)))
+            case "open_time":
+                issues.append(OpenTimeOutput(type="open_time", name=given.name))
+            case _:
+                options = [OptionOutput(label=option.label) for option in given.options]
+                issues.append(ChoiceOutput(type="choice", name=given.name, options=options))
+    return _Converter(request).convert(QuestionOutput(issues=issues)).replace(parsed_by="rules")
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
@@ -351,6 +369,7 @@ class _Converter:
             timezone=self._request.timezone,
             parsed_by="model",
             title=output.title or "",
+            topics=TOPICS if output.topics is None else output.topics,  # In doubt, every limit may matter.
             rules=output.rules,
             period=output.period,
             optional=tuple(self._find_person(named.person) for named in output.optional if self._quote(named.quote)),

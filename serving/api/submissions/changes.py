@@ -9,7 +9,6 @@ from negotiation.shared.goals import apply_goal
 from negotiation.shared.parsing.given import MAX_ISSUES
 from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.view import RoomView
-from offline.questions.completion import complete_proposal
 from parley.errors import RequestError
 from parley.issues.assignment import MAX_TASKS
 from parley.issues.request import IssueRequest
@@ -124,7 +123,7 @@ async def _review_issues(
 async def _change_goal(view: RoomView, goal: Goal, services: Services, reopen_as: Role | None) -> Understanding:
     """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
     config = view.config
-    listed = complete_proposal(config.proposal, config.proposal.issues).issues
+    listed = config.proposal.issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))

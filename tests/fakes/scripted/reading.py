@@ -78,7 +78,12 @@ def parse_question(call: Call, scenario: Scenario) -> Json:
         elif asked["type"] == "choice":
             read = zip(written["options"], asked["options"], strict=False)
             written["options"] = [option | {"label": listed["label"], "facts": []} for option, listed in read]
-    return {"issues": issues, "title": parsed.title, "rules": parsed.rules.model_dump(exclude_defaults=True)}
+    return {
+        "issues": issues,
+        "title": parsed.title,
+        "topics": parsed.topics,
+        "rules": parsed.rules.model_dump(exclude_defaults=True),
+    }
 
 
 def _write_issue(issue: Issue, zone: ZoneInfo) -> Json:

@@ -10,7 +10,7 @@ from typing import Any
 from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal, RoomSuspended
@@ -18,6 +18,7 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory, apply_event
 from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
@@ -32,6 +33,7 @@ from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_
 from serving.room_index import read_stream
 from tests.fakes.twin_handle import make_handle
 from tests.histories.harness import Crash, MortalJournal
+from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 PEOPLE = [f"p{number:02}" for number in range(60)]
@@ -128,7 +130,7 @@ class System:
     async def open(self, **terms: Any) -> None:
         request = RoomRequest(project=PROJECT, question="What shall we choose?", **terms)
         environment = RoomEnvironment(room=_ROOM, names=self._world.names, asked_at=self.clock.now())
-        await self._rooms.open(build_room_config(request, environment))
+        await self._rooms.open(configure_room(request, environment))
         await self._catch_up()
 
     async def submit(self, submission: Submission, *, reopen: bool = False) -> bool:
@@ -205,7 +207,7 @@ class System:
     async def _run(self, writes: int | None = None) -> None:
         journal = RoomJournal(_ROOM, _Journal(self._world.journal, writes), self._world.leases, self.clock, "test")
         with suppress(RoomSuspended):
-            await Room(self.history.opening, self.twins, journal, PlainTeam).run()
+            await Room(self.history.opening, self.twins, journal, PlainTeam, parser=OfflineQuestionParser()).run()
 
     async def _catch_up(self) -> None:
         for stored in (await read_stream(self._world.journal, _STREAM))[len(self.events) :]:

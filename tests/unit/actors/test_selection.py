@@ -13,7 +13,7 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.budget import select_entries
 from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from parley.errors import LlmTooLarge, RetrievalError
 from parley.events.twin import EntriesLinked
 from parley.journal import NewEvent
@@ -27,6 +27,7 @@ from parley.rooms.proposals import Draft
 from scenarios.simulation.room import build_profile_event
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
+from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.rating.fixtures import PEANUT, like, make_issue, make_proposal
@@ -238,7 +239,7 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
 
 def test_searches_lapse_when_the_options_are_corrected() -> None:
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=["ana"])
-    config = build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
+    config = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
     config = config.replace(proposal=OUTING)
     assert config.apply_review(OUTING.issues).proposal.searches == OUTING.searches
     assert config.apply_review([make_issue("outing", "Cinema", "Zoo")]).proposal.searches == ()

@@ -18,7 +18,7 @@ from ingestion.events.upload import UploadContext
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal
@@ -46,6 +46,7 @@ from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
 from tests.profiles import make_entry
+from tests.room_configs import configure_room
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 PROJECT = "trip"
@@ -234,7 +235,7 @@ class TwinWorld:
         request = RoomRequest(
             project=PROJECT, question=question, participants=tuple(self.names), issues=(issue,), seed=1
         )
-        config = build_room_config(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
+        config = configure_room(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
         twins = {uid: await self.twin(uid) for uid in self.names}
         await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), PlainTeam).run()
         events = await self.journal.read("room/r1")

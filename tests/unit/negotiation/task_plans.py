@@ -3,11 +3,12 @@
 from datetime import UTC, date, datetime
 from typing import Any
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.view import RoomState
 from parley.issues.request import IssueRequest
 from parley.rooms.config import RoomConfig
 from parley.schedule import Period
+from tests.room_configs import configure_room
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)
@@ -26,7 +27,7 @@ def make_request(*tasks: IssueRequest, question: str = "Who does what?", **terms
 
 
 def configure(*tasks: IssueRequest, **terms: Any) -> RoomConfig:
-    return build_room_config(make_request(*tasks, **terms), ENVIRONMENT)
+    return configure_room(make_request(*tasks, **terms), ENVIRONMENT)
 
 
 async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:

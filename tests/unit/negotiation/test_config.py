@@ -6,8 +6,9 @@ import pytest
 from pydantic import ValidationError
 
 from negotiation.shared.candidates import fill_issues
+from negotiation.shared.parsing.completion import complete_issue
 from negotiation.shared.understanding import describe_understanding
-from offline.questions.completion import complete_proposal
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.issues.request import IssueRequest, OptionRequest
@@ -186,13 +187,10 @@ def test_name_cannot_inject_result_text(name: str, shown: str) -> None:
     assert {candidate.label for issue in config.proposal.issues for candidate in issue.candidates} == {shown, "Ben"}
 
 
-def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:
+async def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:
     proposal = make_config(PEOPLE, {"question": "Where do we eat on 13 June at 19:00?"}).proposal
-    [roma] = (
-        complete_proposal(fill_issues(proposal, [{"place": make_candidates("Roma, €30")}]), proposal.issues)
-        .issues[0]
-        .candidates
-    )
+    [issue] = fill_issues(proposal, [{"place": make_candidates("Roma, €30")}]).issues
+    [roma] = (await complete_issue(issue, {issue.candidates[0].id}, proposal, OfflineQuestionParser())).candidates
     assert roma.start
     assert (roma.start.day, roma.start.hour, roma.attributes.prices[0].amount) == (13, 19, 30)
 

@@ -6,8 +6,6 @@ from typing import Any
 import pytest
 
 from negotiation.poll.ballot_paper import SKIP
-from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.llm import OptionOutput, convert_option
 from parley.profile.conditions import TextLimit
 from parley.rooms.submissions import CloseRequested
 from tests.unit.negotiation.polls import FILMS, PEOPLE, Poll, make_issue, name_result
@@ -183,11 +181,6 @@ async def test_a_past_date_may_be_what_a_choice_is_about() -> None:
 async def test_a_future_date_in_a_name_is_checked_against_absences() -> None:
     poll = await Poll.open(question="Shall we go to the concert of 12 June?", ana="I'm away on 12 June 2026.")
     assert name_result(await poll.vote("- y y")) == "no"
-
-
-def test_llm_types_an_abstention_in_any_wording() -> None:
-    request = ParseRequest(question="Rot, blau oder mir egal?", asked_at=datetime(2026, 6, 1, tzinfo=UTC))
-    assert not convert_option(OptionOutput(label="mir egal", stands_for="abstention"), request).is_choice
 
 
 @pytest.mark.parametrize("seed", range(4))

@@ -13,7 +13,6 @@ from negotiation.corrections import read_correction
 from negotiation.room import Room
 from negotiation.shared.goals import apply_goal
 from negotiation.shared.journal import RoomJournal
-from negotiation.shared.parsing.job import build_parser
 from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState
 from parley.context import CitedBudget, ProjectContext
@@ -26,6 +25,7 @@ from parley.options import Goal
 from parley.ports import ChatMessage
 from parley.rooms.context_checks import list_violations
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
+from serving.jobs import build_parser
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
@@ -155,13 +155,6 @@ async def test_what_exceeds_the_budget_can_be_dropped(group: Group) -> None:
     proposal = proposal.with_context(ProjectContext(budgets=(budget,)))
     assert list_violations(proposal)
     assert not list_violations(proposal.with_issues(apply_goal(proposal.issues, "give_up")))
-
-
-async def test_past_date_that_was_not_used_is_reported(group: Group) -> None:
-    state = await ask(group, "Shall we meet 28 May?")
-    warning = "The date in “meet 28 May” is past, and was not used as a time."
-    assert warning in state.understanding.notes
-    assert warning in (await vote(group, state.room_id, "ana", "ben", yes=5)).record.model_dump_json()
 
 
 class ObedientModel:

@@ -15,7 +15,6 @@ from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown
 from negotiation.shared.journal import build_submission_events
-from negotiation.shared.parsing.job import build_parser
 from negotiation.shared.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
@@ -29,6 +28,7 @@ from parley.rooms.recommendations import RecommendationRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
 from serving.api.schema import Problem
+from serving.jobs import build_parser
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT

@@ -12,6 +12,7 @@ from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
+from offline.questions.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.ballots import Ballot
@@ -196,7 +197,7 @@ async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool)
         store = CrashingJournal(crashing, lives=0 if after else 1, after=after)
         journal = RoomJournal("r1", store, crashing.leases, crashing.clock, "test")
         with suppress(SimulatedCrash):
-            await Room(crashing.config, twins, journal, PlainTeam).run()
+            await Room(crashing.config, twins, journal, PlainTeam, parser=OfflineQuestionParser()).run()
     assert (await crashing.history()).current.result == expected
     assert sorted(await crashing.steps()) == sorted(await steady.steps())
 

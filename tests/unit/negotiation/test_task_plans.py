@@ -24,6 +24,7 @@ from parley.rooms.results import Pool
 from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
 from serving.erasure.redaction import Pseudonym
+from tests.room_configs import configure_room
 from tests.unit.negotiation.brute_force import generate_small, matches_brute_force
 from tests.unit.negotiation.task_plans import (
     ANA,
@@ -278,7 +279,9 @@ async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
         async def complete(self, *_: Any, schema: Any) -> str:
             design = {"type": "task", "task": {"label": "design the screens"}, "hours": 12}
             build = {"type": "task", "task": {"label": "build the backend"}, "hours": 20, "after": [next(names)]}
-            return schema(issues=[design, build], period={"start": MONDAY, "end": "2030-02-17"}).model_dump_json()
+            return schema(
+                issues=[design, build], topics=[], period={"start": MONDAY, "end": "2030-02-17"}
+            ).model_dump_json()
 
     request = make_request(question=SPLIT)
     parsed = await request_issues(ScriptedModel(), make_parse_request(request, ENVIRONMENT))
@@ -295,6 +298,6 @@ async def test_a_room_takes_sixty_tasks_for_twelve_people() -> None:
 def test_a_period_may_follow_the_last_task() -> None:
     question = "Who does design (10 h) and testing (5 h) over the next four weeks?"
     request = RoomRequest(project="p", question=question, participants=["ana", "ben"])
-    period = build_room_config(request, ENVIRONMENT).proposal.period
+    period = configure_room(request, ENVIRONMENT).proposal.period
     assert period
     assert period.end == NOW.date() + timedelta(weeks=4)

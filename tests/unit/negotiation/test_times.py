@@ -105,12 +105,6 @@ async def test_code_computes_the_end_the_zone_and_the_first_date_of_a_series() -
     assert summarise(parsed) == ["26-06-08 17:00 0.75h x3 07-06 17:00"]
 
 
-async def test_a_written_zone_that_the_llm_drops_is_restored() -> None:
-    option = {"label": "1 July 1pm ET", "time": {"first_day": "2026-07-01", "start_time": "13:00"}}
-    parsed = await parse("1 July 1pm ET?", choice(option))
-    assert summarise(parsed) == ["26-07-01 17:00 2h"]
-
-
 async def test_an_open_weekly_time_gives_series_in_both_modes() -> None:
     question = "Find a weekly 30-minute slot in March 2027."
     slot = {"first_day": "2027-03-01", "last_day": "2027-03-31", "minutes": 30, "every_weeks": 1}

@@ -1,15 +1,16 @@
 """Configure a room from a question, and add options to it."""
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from parley.issues.request import build_candidate
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from tests.profiles import NOW
+from tests.room_configs import configure_room
 
 
 def configure(question: str, **fields: object) -> RoomConfig:
     request = RoomRequest(project="club", question=question, participants=("ana", "ben"), **fields)
-    return build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
+    return configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
 
 
 def add_option(proposal: RoomQuestion, label: str) -> RoomQuestion:

@@ -8,7 +8,7 @@ from pydantic_core import to_json
 from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.commands import CastVote
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.poll.ballot_paper import BallotPaper
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_submission_events
@@ -28,6 +28,7 @@ from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from tests.profiles import make_entry
+from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 DIARY = identify_source("diary.md")
@@ -80,7 +81,7 @@ class Group:
             question=question,
             **{"participants": tuple(self.twins), "issues": (issue,), "seed": 1} | terms,
         )
-        config = build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
+        config = configure_room(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
         await self.run(config)
         return room
 

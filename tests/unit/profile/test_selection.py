@@ -12,7 +12,7 @@ from actors.occasions import judge_occasions
 from actors.profile.selection import select_for_question
 from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from offline.matching.tables import check_limits
 from parley.errors import LlmUnavailable
 from parley.profile.access import AccessNeed
@@ -25,6 +25,7 @@ from parley.profile.sources import CONVERSATION
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from tests.profiles import NOW, make_entry, make_profile
+from tests.room_configs import configure_room
 
 NEXT_WEEK = NOW + timedelta(days=7)
 LONG_AGO = NOW - timedelta(days=400)
@@ -53,7 +54,7 @@ async def check(
         issues.append({"name": "day", "options": [dated(f"Date {chr(65 + day)}", day) for day in days]})
     request = {"project": "choir", "question": question, "participants": ["ana"], "issues": issues}
     environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
-    proposal = build_room_config(RoomRequest.model_validate(request), environment).proposal
+    proposal = configure_room(RoomRequest.model_validate(request), environment).proposal
     stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
     selected = select_for_question(stated, proposal, await judge_occasions(stated, proposal, model))
     match = build_bare_request(selected, proposal)
@@ -181,7 +182,7 @@ def test_a_passing_taste_counts_only_for_its_own_days(when: str, days: int, scor
     lasting = make_entry(Preference(subject="hiking", score=1))
     passing = make_entry(Preference(subject="hiking", score=-1), valid_from=start, valid_until=start + timedelta(7))
     request = RoomRequest(project="choir", question=f"What do we do{when}: hiking or bowling?", participants=["ana"])
-    proposal = build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
+    proposal = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
     profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), proposal, {})
     assert [x.value for x in profile.current if "hiking" not in x.exempt] == [Preference(subject="hiking", score=score)]
 

@@ -4,10 +4,11 @@ from typing import Any
 
 import pytest
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal
 from parley.rooms.results import Result
+from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.rating.fixtures import opt_in
 
@@ -26,7 +27,7 @@ async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Resu
     for twin in twins.values():
         await opt_in(twin, PROJECT)
     journal = RoomJournal("r1", world.journal, world.leases, world.clock, "test")
-    return await Room(build_room_config(RoomRequest.model_validate(request), environment), twins, journal).run()
+    return await Room(configure_room(RoomRequest.model_validate(request), environment), twins, journal).run()
 
 
 @pytest.mark.parametrize(

@@ -6,13 +6,14 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.rooms import Rooms
 from parley.rooms.config import RoomConfig
 from serving.api.rooms import create_room
 from serving.auth.access import Access
 from serving.auth.rate_limits import RATES, RateLimiter, RateLimitError
 from serving.auth.tokens import OWNER, Caller
+from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 
@@ -25,7 +26,7 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
     limiter = RateLimiter(1, without_redis, clock=lambda: 0.0)
 
     async def configure(room: str) -> RoomConfig:
-        return build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
+        return configure_room(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
 
     async def open_room(caller: Caller, key: str) -> None:
         await create_room(request, configure, services, Access(caller, Mock(), limiter), key)
