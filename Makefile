@@ -15,7 +15,7 @@ NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -105,6 +105,9 @@ rebuild: .venv/.ready ## Rebuild the Mem0 and graph projections from the journal
 
 client: .venv/.dev ## Regenerate parley.client from the OpenAPI document
 	@$(PY) -m tools.generate_client
+
+schema: .venv/.dev ## Regenerate memory/schema.sql from the migrations
+	@$(PY) -m tools.write_schema
 
 lock: .venv/.dev ## Update the lock files from pyproject.toml, keeping existing pins. To upgrade one: LOCK="-P NAME"
 	@tools/lock.sh $(LOCK)

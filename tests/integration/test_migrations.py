@@ -13,6 +13,7 @@ from memory.postgres import Postgres
 from parley.decisions import LinkedDecision
 from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
+from tools.write_schema import SCHEMA, describe_schema
 
 
 @pytest.fixture
@@ -34,6 +35,11 @@ def migrations(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def list_applied(conninfo: str) -> list[str]:
     with psycopg.connect(conninfo) as connection:
         return [name for (name,) in connection.execute("SELECT name FROM migration ORDER BY name").fetchall()]
+
+
+async def test_the_schema_file_shows_what_the_migrations_leave(conninfo: str) -> None:
+    async with Postgres(conninfo):
+        assert SCHEMA.read_text() == describe_schema(conninfo), "run `make schema`"
 
 
 async def test_failed_migration_is_named_and_rolled_back(conninfo: str, migrations: Path) -> None:
