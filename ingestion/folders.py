@@ -5,6 +5,8 @@ from collections.abc import Callable
 from pathlib import Path, PurePath
 from stat import S_ISREG
 
+SINGLE_MAIL_SUFFIXES = (".eml", ".emlx", ".msg")
+
 
 def list_files(folder: Path, on_error: Callable[[Path, OSError], None]) -> list[tuple[Path, os.stat_result]]:
     """Return the (path, stat) of each regular file under a folder, sorted by path.
@@ -26,6 +28,16 @@ def list_files(folder: Path, on_error: Callable[[Path, OSError], None]) -> list[
             if S_ISREG(stat.st_mode):
                 files.append((path, stat))
     return sorted(files, key=lambda entry: entry[0])
+
+
+def name_file(file: Path, folder: Path) -> str:
+    """Return the name under which a file below a folder is imported: its path from there.
+
+    A mail's name begins with the folder's own, which makes it part of a mailbox, and may be "Sent" or "Drafts".
+    """
+    path = file.relative_to(folder)
+    is_mail = file.suffix.lower() in SINGLE_MAIL_SUFFIXES
+    return format_path(folder.resolve().name / path if is_mail else path)
 
 
 def format_path(path: PurePath) -> str:

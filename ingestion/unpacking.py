@@ -1,7 +1,7 @@
 """Split an upload into the files to parse.
 
-Media in a zip is skipped by name, without being read. Multi-file exports (X, LinkedIn) stay together as one zip, and
-every other member becomes a separate file.
+Media in a zip is skipped by name, without being read. Multi-file exports (X, LinkedIn) stay together as one zip.
+Several mails become one mailbox, and every other member becomes a separate file.
 """
 
 import mimetypes
@@ -12,6 +12,7 @@ from io import BytesIO
 from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
+from ingestion.folders import SINGLE_MAIL_SUFFIXES
 from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
 from ingestion.parsers.assistants import (
     AssistantJsonParser,
@@ -25,7 +26,7 @@ from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
 from ingestion.parsers.documents.webpage import WebPageParser
-from ingestion.parsers.mail.mailboxes import split_mailbox
+from ingestion.parsers.mail.mailboxes import merge_mails, split_mailbox
 from ingestion.parsers.mail.messages import EmailParser
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
 from ingestion.parsers.office.parser import OFFICE_SUFFIXES
@@ -43,6 +44,7 @@ _INDEX_PAGES = ("archive_browser.html", "your archive.html", "start_here.html", 
 
 _DATA_FOLDERS = ("data", "messages")  # X and Discord put a README next to these folders.
 _DATA_SUFFIXES = (".json", ".js", ".csv", ".xml")
+_MAILBOX_NAME = "Mails.mbox"
 _UNKNOWN = "unsupported file type"
 
 _ASSISTANT_PARSERS = (AssistantJsonParser, ClaudeMemoryParser, GeminiPageParser)
@@ -66,6 +68,20 @@ class _Member(NamedTuple):
 
     name: str
     parser: Parser
+
+
+def merge_mail_folders(files: Sequence[tuple[str, BinaryIO]]) -> list[tuple[str, BinaryIO]]:
+    """Return an upload's (name, content) pairs, with one mailbox in place of the mails that come from folders.
+
+    A mail without a folder in its name was chosen by itself, and stays a file of its own.
+    """
+    mails = [(name, file) for name, file in files if "/" in name and name.lower().endswith(SINGLE_MAIL_SUFFIXES)]
+    if len(mails) < 2:
+        return list(files)
+    pieces = merge_mails(((name, file.read(MAX_BYTES)) for name, file in mails), MAX_BYTES)
+    merged = set(mails)
+    others = [named for named in files if named not in merged]
+    return [*others, (_MAILBOX_NAME, BytesIO(b"".join(pieces)))]
 
 
 class Unpacker:
@@ -123,14 +139,14 @@ class Unpacker:
         for kind in _SPLITTERS if len(data) > self._limit else ():
             if kind().can_parse(self.name, data):
                 self._file.seek(0)
-                yield from self._split(self.name, self._file, _SPLITTERS[kind])
+                yield from self._name_pieces(self.name, _SPLITTERS[kind](self._file, self._limit))
                 return
         yield self._validate(self.name, data)
 
-    def _split(self, name: str, file: BinaryIO, split: _Splitter) -> Iterator[UnpackedFile]:
+    def _name_pieces(self, name: str, pieces: Iterable[bytes]) -> Iterator[UnpackedFile]:
         """Yield the pieces of a large export, named "(part 2)" and so on after the first."""
         path = PurePosixPath(name)
-        for number, data in enumerate(split(file, self._limit), 1):
+        for number, data in enumerate(pieces, 1):
             part = path.with_stem(f"{path.stem} (part {number})") if number > 1 else path
             yield self._validate(str(part), data)
 
@@ -202,13 +218,24 @@ class Unpacker:
             yield self._keep_zipped(archive, chat, zip_data) if alone and part.error is None else part
         self._skipped["sent in a chat, author unknown"] += sorted(attachments)
 
-        for member in self._skip_generated([member for member in others if member.name not in attachments]):
+        rest = list(self._skip_generated([member for member in others if member.name not in attachments]))
+        mails = [member.name for member in rest if self._is_small_mail(archive, member)]
+        if len(mails) > 1:
+            files = ((name, archive.read(name, self._limit)) for name in sorted(mails))
+            yield from self._name_pieces(_MAILBOX_NAME, merge_mails(files, self._limit))
+            rest = [member for member in rest if not self._is_small_mail(archive, member)]
+
+        for member in rest:
             if team := self._read_team(archive, member):
                 yield from self._split_member(archive, member.name, partial(split_conversations, team=team))
             elif type(member.parser) in _SPLITTERS and archive.size(member.name) > self._limit:
                 yield from self._split_member(archive, member.name, _SPLITTERS[type(member.parser)])
             else:
                 yield self._read_member(archive, member.name)
+
+    def _is_small_mail(self, archive: Archive, member: _Member) -> bool:
+        """Return whether a member holds one or more mails, and need not be split."""
+        return isinstance(member.parser, EmailParser) and archive.size(member.name) <= self._limit
 
     def _read_team(self, archive: Archive, member: _Member) -> dict[str, str]:
         """Return the users in the `users.json` beside an AI assistant's conversations, by ID, or {} if there is none.
@@ -250,7 +277,7 @@ class Unpacker:
                     "too_large", f"{name!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
                 )
             with archive.open(name) as file:
-                yield from self._split(name, file, split)
+                yield from self._name_pieces(name, split(file, self._limit))
         except RejectedInputError as error:
             yield UnpackedFile(name, b"", error)
 

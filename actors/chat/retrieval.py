@@ -126,7 +126,10 @@ class Retrieved:
         evidence = cite_memory(memory)
         if memory.metadata.get("private"):
             self.private.add(evidence.id)
-        if title := memory.metadata.get("thread"):
+        title = memory.metadata.get("thread", "")
+        if recipients := memory.metadata.get("to"):
+            title += f" (a mail to {recipients})"
+        if title:
             self.threads[evidence.id] = title
         return evidence
 

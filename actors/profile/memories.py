@@ -219,6 +219,7 @@ def _project_item(person: str, stored: StoredEvent, item: ItemImported) -> Itera
             sender=person if own else None,
             deferred=item.deferred or None,
             thread=item.thread or None,
+            to="; ".join(item.recipients) if item.own and item.recipients else None,
             project=None if item.deferred else item.project,  # guests get the project's copy
             private=item.private or None,
         )

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from functools import lru_cache
 
 from ingestion.events.chunking import Provenance, find_provenance
+from ingestion.events.senders import match_senders
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.bylines import Byline, find_byline, may_be_person, shows_other_writer
@@ -233,7 +234,7 @@ class DocumentAuthorship:
     def _list_own_recipients(self) -> set[str]:
         """Return the recipients of the document's mails who may be the uploader."""
         person = self._upload.person
-        recipients = self._document.addressed
+        recipients = {recipient for item in self._document.items for recipient in item.recipients}
         return {*_match_authors(recipients, (person.name, *person.aliases)), *_match_given_name(recipients, person)}
 
     def _match_speakers(self, by_speaker: Mapping[str, Sequence[Item]]) -> dict[str, NameMatch]:
@@ -245,10 +246,20 @@ class DocumentAuthorship:
         if self._is_foreign_export(owners, marks.keys() - owners):
             return matches
 
-        certain, likely = self._match_names(unmarked)
-        for name in unmarked if self._is_dictation() else likely:
-            matches[name] = "likely"
-        for name in owners | certain:
+        person = self._upload.person
+        by_name: dict[str, NameMatch]
+        if self._document.source == "mail":
+            named = _match_authors(unmarked, (person.name, *person.aliases))
+            by_name = match_senders(self._document.items, named, person)
+        else:
+            by_name = dict.fromkeys(_match_full_name(unmarked, person), "certain")
+
+        for name in unmarked & by_name.keys():
+            matches[name] = by_name[name]
+        if "certain" not in by_name.values():
+            for name in unmarked if self._is_dictation() else self._match_likely(unmarked):
+                matches[name] = "likely"
+        for name in owners:
             matches[name] = "certain"
         return matches
 
@@ -276,22 +287,6 @@ class DocumentAuthorship:
         if is_person_name(self._document.saved_by) and _is_other_full_name(self._document.saved_by, person):
             return True
         return " " in person.name and bool(_match_authors(others, [person.name]))
-
-    def _match_names(self, authors: Set[str]) -> tuple[Set[str], Set[str]]:
-        """Return the authors who certainly are the uploader, and those who likely are.
-
-        A mail's display name can be forged, so an address among the aliases decides alone. Without one, an address
-        that also receives mail is preferred.
-        """
-        person = self._upload.person
-        if self._document.source != "mail":
-            return _match_full_name(authors, person), self._match_likely(authors)
-        if addresses := [alias for alias in person.aliases if "@" in normalize_name(alias)]:
-            return _match_authors(authors, addresses), set()
-
-        senders = _match_authors(authors, (person.name, *person.aliases))
-        receiving = _match_authors(senders, [split_author(recipient)[-1] for recipient in self._document.addressed])
-        return receiving or senders, self._match_likely(authors)
 
     def _match_likely(self, authors: Set[str]) -> Set[str]:
         """Return the one author with a short form of the uploader's name or, for a mere "Ana", with a longer one."""
@@ -457,5 +452,8 @@ def _infer_own_names(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> 
             remembered -= declined
             likely -= declined
 
-    own = certain or remembered or likely
-    return own, bool(unasked) and not own and not speakers.is_received
+    # A person has one name in a chat, but may have several addresses in a mailbox.
+    doubtful = {author.name for author in speakers.authors if author.match == "doubtful"}
+    own = (certain or remembered or likely) | (doubtful & remembered)
+    is_missing = bool(unasked) and not own and not speakers.is_received
+    return own, is_missing or bool(doubtful & unasked - own)

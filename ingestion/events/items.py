@@ -62,7 +62,9 @@ class DocumentItems:
         """Return the text to extract from, or None if the item is not the person's own writing."""
         if not self.is_own(item) or item.kind == "repost":
             return None
-        source = SourceText(text=item.text, written_at=self._get_time(item), dated_by=self._get_dated_by(item))
+        source = SourceText(
+            text=item.text, quoted=item.quoted, written_at=self._get_time(item), dated_by=self._get_dated_by(item)
+        )
         return add_context(add_origin(source, self._document.source, item.thread), self.get_links(item), self._messages)
 
     def get_links(self, item: Item) -> ReplyLinks:
@@ -127,6 +129,8 @@ class DocumentItems:
             source=self._document.source,
             item_kind=item.kind,
             author=item.author,
+            recipients=item.recipients,
+            quoted=item.quoted,
             own=self.is_own(item),
             thread=item.thread,
             listeners=1 if item.is_direct else self._listeners[item.thread],
@@ -169,7 +173,9 @@ class DocumentItems:
         source = self.build_source(item)
         if source is None:
             return Provenance([(item.start, item.end)])
-        return find_provenance(source, self._upload.writer, self._upload.uploaded_at.date(), item.start)
+        provenance = find_provenance(source, self._upload.writer, self._upload.uploaded_at.date(), item.start)
+        quoted = [(item.start + start, item.start + end) for start, end in item.quoted]
+        return provenance._replace(others=sorted([*quoted, *(provenance.others or ())]))
 
     @cached_property
     def _listeners(self) -> Counter[str]:

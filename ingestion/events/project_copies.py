@@ -75,6 +75,8 @@ def _split_public_text(source: TextImported, date_changes: Iterable[int]) -> Ite
     gaps = [(offset, offset) for offset in (*date_changes, source.end)]
     if isinstance(source, ChunkImported):
         gaps += source.private_ranges
+    else:  # A quoted mail may hold a secret of the person's that nobody has read.
+        gaps += [(begin + start, begin + end) for start, end in source.quoted]
 
     position = begin
     for start, end in sorted(gaps):

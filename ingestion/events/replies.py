@@ -5,11 +5,9 @@ The links are found once and journaled with each message, so a later reading has
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
-from difflib import SequenceMatcher
 from itertools import groupby
 from typing import NamedTuple
 
-from ingestion.extraction.prompts import INSERTED_WORDS
 from ingestion.parsers.base import Item, ReplyTo
 from parley.events.imports import ReplyLinks
 from parley.posts import CONTEXT_MESSAGES
@@ -18,7 +16,6 @@ from parley.text.sentences import has_question_mark
 
 _CONTEXT_CHARS = 300
 _ANSWERED_CHARS = 1_000
-_MAX_COMPARED_WORDS = 1_000
 _MAX_LOOKBACK = 300  # messages
 
 
@@ -57,7 +54,7 @@ def link_replies(items: Sequence[Item], identify: Callable[[Item], str]) -> dict
                 links[item.start] = ReplyLinks(
                     earlier=tuple(ids[message.start] for message in earlier),
                     answers=ids[answered.start] if answered else "",
-                    quote=_shorten(_find_insertions(reply.quote, answered.text) if answered else reply.quote),
+                    quote="" if answered else _shorten(reply.quote),
                     is_recorded=item.reply_to is not None,
                 )
             thread.append(item)
@@ -75,8 +72,6 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
     question = links.quote
     if answered and not answered.own:
         question = _shorten(answered.text) if links.is_recorded else answered.text[-_CONTEXT_CHARS:]
-        if links.quote:
-            question += INSERTED_WORDS.format(words=links.quote)
         if earlier[-1] is answered:
             earlier.pop()
 
@@ -145,16 +140,6 @@ def _find_quoted(quote: str, thread: Sequence[Item]) -> Item | None:
     candidates = [message for message in thread[-_MAX_LOOKBACK:] if message.text.startswith(words[0])]
     matches = [message for message in candidates if " ".join(message.text.split()).startswith(" ".join(words))]
     return matches[-1] if len({message.text for message in matches}) == 1 else None
-
-
-def _find_insertions(quote: str, original: str) -> str:
-    """Return the words that a quotation adds to its original.
-
-    Outlook does not mark quoted lines, so nothing else tells the answers that somebody has typed between them.
-    """
-    quoted = quote.split()[:_MAX_COMPARED_WORDS]
-    changes = SequenceMatcher(a=original.split()[:_MAX_COMPARED_WORDS], b=quoted).get_opcodes()
-    return " … ".join(" ".join(quoted[start:end]) for change, _, _, start, end in changes if change == "insert")
 
 
 def _shorten(text: str, limit: int = _ANSWERED_CHARS) -> str:

@@ -13,7 +13,7 @@ from ingestion.events.replies import EarlierMessage, add_context
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
-from ingestion.extraction.prompts import SAVED_MAIL_SOURCE
+from ingestion.extraction.prompts import QUOTING_MAIL_SOURCE, SAVED_MAIL_SOURCE
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent, select
@@ -205,6 +205,7 @@ def _rebuild_items(
             text = messages[item.revision.item].text
             source = SourceText(
                 text=text,
+                quoted=item.quoted,
                 written_at=stored.occurred_at,
                 dated_by=item.dated_by,
                 is_claimed=item.is_claimed,
@@ -232,7 +233,8 @@ def _describe_kind(item: ItemImported) -> str:
     if not item.own:
         return "a part of a transcript that names no speaker, and may be anybody's"
     if item.source == "mail":
-        return "an e-mail"
+        to = f" to {', '.join(item.recipients)}" if item.recipients else ""
+        return f"an e-mail{to}{QUOTING_MAIL_SOURCE if item.quoted else ''}"
     if item.source == "assistant":
         return "a private chat with an AI assistant"
     if item.item_kind != "message" and item.source in ("twitter", "linkedin", "website"):

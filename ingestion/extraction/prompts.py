@@ -70,13 +70,9 @@ PROJECTS_NOTE = (
 CONTEXT_NOTE = (
     "A question is what the next text replies to, and context surrounds it. "
     "Never quote them, and take from them only what the text points at, "
-    "such as the subject of the author's own mail, news that they respond to, "
-    "or answers that they have typed into the question."
+    "such as the subject of the author's own mail, or news that they respond to."
 )
 """Opens a request in which a text comes with its context or the question that it answers."""
-
-INSERTED_WORDS = "\n(Where the reply quotes this, these words are inserted: {words})"
-"""Follows a question that its reply does not quote as it was written."""
 
 UNDATED_NOTE = (
     "An undated text may be years older than its upload, which only supplies a missing year. "
@@ -95,6 +91,9 @@ SAVED_MAIL_SOURCE = (
     "each as `knowledge` with a `detail`, worded as what the author was told and by whom"
 )
 """Describes a mail that the person has received and saved. Code keeps no other kind of statement from it."""
+
+QUOTING_MAIL_SOURCE = ", which quotes other mails: the author may have typed answers between their lines"
+"""Ends the description of a mail in which the parser has labelled quotations."""
 
 TO_ASSISTANT_CONTEXT = "A prompt for an AI assistant."
 """Precedes a text that the person wrote to an AI assistant."""

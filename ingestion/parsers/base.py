@@ -125,9 +125,12 @@ class Item(Value):
         key: ID that is stable across a service's exports and API, such as "twitter:1234". If empty, the item is
             identified by author, text and time.
         author: The author's name in the source.
+        recipients: Those to whom a mail is addressed, formatted like `author`.
+        is_sent: It is in a mailbox's folder of sent mail.
         own: Whether the export marks it as written by its owner. None if it does not say. What is the uploader's is
             decided in `ingestion.events.authorship`.
         text: Exactly the UTF-8 bytes [start, end) of the document text.
+        quoted: The sorted byte ranges of `text` that seem to quote other mails.
         at: When it was written. None to use the document's date.
         revised_at: When it was last edited, if known.
         thread: Display name of its conversation.
@@ -139,8 +142,11 @@ class Item(Value):
     key: str = ""
     kind: ItemKind
     author: str = ""
+    recipients: tuple[str, ...] = ()
+    is_sent: bool = False
     own: bool | None = None
     text: str
+    quoted: tuple[ByteRange, ...] = ()
     start: int
     end: int
     at: AwareDatetime | None = None
@@ -237,7 +243,6 @@ class ParsedDocument(Value):
         saved_by: The name in the file's metadata, which may be that of a template's maker, or of an export's account.
         dated: When it was written. A parser takes it from the content; `date_document` tries the other sources.
         saved_at: The times of creation and change in the file's metadata, in ISO 8601. They may be invalid.
-        addressed: Email recipients, formatted like `Item.author`.
         items: Individual messages or posts in text order. Empty for continuous text.
         stated: Facts from structured fields.
         events: Busy times of a calendar.
@@ -262,7 +267,6 @@ class ParsedDocument(Value):
     has_unknown_layout: bool = False
     saved_by: str = ""
     saved_at: tuple[str, ...] = ()
-    addressed: tuple[str, ...] = ()
     items: tuple[Item, ...] = ()
     stated: tuple[StructuredFact, ...] = ()
     events: tuple[CalendarEvent, ...] = ()

@@ -14,7 +14,7 @@ from parley.profile.extraction import SourceText
 from parley.profile.withheld import fingerprint_texts
 from parley.records import Value
 
-type NameMatch = Literal["certain", "likely", "unknown", "excluded"]
+type NameMatch = Literal["certain", "likely", "doubtful", "unknown", "excluded"]
 
 SELF = "Me"
 """The name of an author whom a file shows to be its owner, without naming them."""

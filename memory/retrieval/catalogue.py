@@ -41,7 +41,7 @@ class Catalogue:
         )
 
     def list_speakers(self, allowed: Callable[[Memory], bool]) -> list[str]:
-        """Return the names of the other people who have written any of the allowed memories."""
+        """Return the names of the other people who have written or were sent any of the allowed memories."""
         return [speaker for speaker in self._by_speaker if any(self._find_conversations(speaker, allowed))]
 
     def add(self, memory: Memory) -> None:
@@ -56,7 +56,7 @@ class Catalogue:
         conversation = _find_conversation(memory)
         if data.get("domain") == "message":
             self._conversations[conversation].add(number)
-        if speaker := data.get("speaker"):
+        for speaker in _list_correspondents(memory):
             self._by_speaker[speaker][conversation][number] = memory
 
     def remove(self, number: int, memory: Memory) -> None:
@@ -69,7 +69,7 @@ class Catalogue:
 
         conversation = _find_conversation(memory)
         self._conversations[conversation].discard(number)
-        if speaker := memory.metadata.get("speaker"):
+        for speaker in _list_correspondents(memory):
             del self._by_speaker[speaker][conversation][number]
 
     def find_days(self, zone: tzinfo | None) -> Days:
@@ -90,7 +90,7 @@ class Catalogue:
         return found
 
     def find_with(self, name: str, allowed: Callable[[Memory], bool]) -> set[int]:
-        """Return the numbers of what a person wrote, and of the other messages in their conversations.
+        """Return the numbers of what a person wrote or was sent, and of the other messages in their conversations.
 
         Args:
             allowed: The access filter. A hidden message does not reveal that its writer took part.
@@ -119,6 +119,13 @@ def read_title(memory: Memory) -> str:
         return thread
     name = file.rsplit(".", 1)[0]
     return name.replace("_", " ")
+
+
+def _list_correspondents(memory: Memory) -> set[str]:
+    """Return the other person who wrote a memory, or those to whom its owner mailed it."""
+    data = memory.metadata
+    names = [data.get("speaker"), *data.get("to", "").split("; ")]
+    return {name for name in names if name}
 
 
 def _find_conversation(memory: Memory) -> _Conversation:

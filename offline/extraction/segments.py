@@ -126,7 +126,9 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
     """
     whole = flatten(source.text)
     unasserted = (match.span() for match in _NOT_ASSERTED.finditer(whole))
-    flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *unasserted])
+    data = source.text.encode(errors="replace")
+    quoted = [(len(data[:start].decode()), len(data[:end].decode())) for start, end in source.quoted]
+    flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *quoted, *unasserted])
 
     heading = ""
     is_own_section = True

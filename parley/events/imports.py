@@ -133,7 +133,7 @@ class ReplyLinks(Value):
     Attributes:
         earlier: The messages that help to understand it, oldest first.
         answers: The one of them that it answers, if that is known.
-        quote: The words that it answers, if it repeats them. Of a known message, only those that it has inserted.
+        quote: The words that it answers, if it repeats them and their message is not known.
         is_recorded: The file says what it answers. Otherwise these are just the messages before it.
     """
 
@@ -148,6 +148,8 @@ class ItemImported(_TextImported):
 
     Attributes:
         author: The author's name at the source. Empty if it is unknown.
+        recipients: Those to whom a mail is addressed.
+        quoted: The byte ranges of `text`, from its start, that seem to quote other mails. They are never shared.
         own: The person wrote or reposted it.
         source: The file's format, such as "whatsapp".
         thread: The title of its conversation.
@@ -162,6 +164,8 @@ class ItemImported(_TextImported):
     revision: Revision
     item_kind: ItemKind
     author: str
+    recipients: tuple[str, ...] = ()
+    quoted: tuple[ByteRange, ...] = ()
     own: bool
     source: str
     thread: str = ""

@@ -41,6 +41,7 @@ class SourceText(Value):
         project: The ID of the project in which it was posted, said or shared.
         is_post: It was posted in that project's conversation.
         part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
+        quoted: The byte ranges that seem to quote other people's mail. An LLM reads them too, and judges for itself.
         written_at: The time that relative dates count from, unless it is only that of the upload.
         dated_by: Where `written_at` comes from.
         question: What the text replies to: somebody else's previous message, or the twin's last turn.
@@ -65,6 +66,7 @@ class SourceText(Value):
     project: str | None = None
     is_post: bool = False
     part: tuple[int, int] | None = None
+    quoted: tuple[tuple[int, int], ...] = ()
     written_at: AwareDatetime
     dated_by: DatedBy = "message"
     question: str = ""

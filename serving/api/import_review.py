@@ -70,7 +70,7 @@ class FileAuthorship(Schema):
 
     speakers: list[FileSpeaker] = Field(description="The uploader first, then by number of messages.")
     unattributed: int = Field(description="Passages without a recognised speaker. They are only searchable.")
-    needs_answer: bool = Field(description="It is unclear which speaker the uploader is, so the file is only context.")
+    needs_answer: bool = Field(description="It is unclear which speakers the uploader is.")
 
 
 class FileReplacement(Schema):
@@ -414,12 +414,15 @@ def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own
     """
     if any(speaker.name == ALL_MINE for speaker in authorship.speakers):
         return _describe_doubt(files, authorship)
+    own = [speaker for speaker in authorship.speakers if speaker.is_person]
+    if authorship.needs_answer and own:
+        known = _list_briefly([speaker.name for speaker in own], "names")
+        return f"In {files[0]}, you are {known}. Did you write under another name or address too? Choose all of yours."
     if authorship.needs_answer:
         question = _word_question(files[0], authorship.speakers)
         question += " Until you answer, your twin learns nothing about you from it."
         return question if len(files) == 1 else f"{question} {len(files):,} files have these speakers."
 
-    own = [speaker for speaker in authorship.speakers if speaker.is_person]
     others = [speaker for speaker in authorship.speakers if not speaker.is_person]
     if not (own and has_own_words):
         sentences = ["Nothing was read as your words."]

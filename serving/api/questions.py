@@ -12,7 +12,7 @@ from typing import get_args
 
 from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
-from memory.journal.file_queries import ALL_MINE
+from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
 from parley.errors import RequestError, VoteError
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
@@ -202,7 +202,9 @@ async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Q
         file = group.files[0]
         if group.needs_answer:
             nobody = _NOT_MINE if ALL_MINE in file.speakers else _NOBODY
-            yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, nobody)
+            known = {speaker.name for speaker in group.speakers if speaker.is_person}
+            names = [name for name in file.speakers if name not in known]
+            yield ask("speaker", file.sha256, file.name, group.description, *names, nobody)
 
     for replacement in await list_replacements(services, person, files.keys()):
         if replacement.state == "asked":
@@ -245,8 +247,10 @@ async def _carry_out(question: Question, answer: str, services: Services, access
         case [_, "release", source], _:
             await answer_release(services, person, source, answer)
         case [_, "speaker", file], _:
-            change = DocumentChangeIn(speakers=[] if answer in (_NOBODY, _NOT_MINE) else [answer])
-            await change_document(services, access, person, file, change)
+            # An answer about a second mail address must not disown the first.
+            speakers = await services.adapters.documents.find_speakers(person, file) or FileAuthors()
+            names = (speakers.own_names | {answer}) - {_NOBODY, _NOT_MINE}
+            await change_document(services, access, person, file, DocumentChangeIn(speakers=sorted(names)))
         case [_, "replacement", newer, earlier], _:
             change = DocumentChangeIn(replaces={earlier: answer == "yes"})
             await change_document(services, access, person, newer, change)

@@ -1,5 +1,6 @@
 """Uploads: store, follow, review and erase them, and say who wrote a file or which one it replaces."""
 
+import asyncio
 from collections.abc import AsyncGenerator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, datetime
@@ -187,11 +188,11 @@ class _ReceivedFiles:
 
     async def parts(self) -> AsyncGenerator[UnpackedFile]:
         """Yield each file or zip member, even if it is rejected. If all are, raise the first error at the end."""
-        from ingestion.unpacking import Unpacker  # A replica starts without importing the parsers.
+        from ingestion.unpacking import Unpacker, merge_mail_folders  # A replica starts without the parsers.
 
         errors: list[RejectedInputError] = []
         any_accepted = False
-        for name, file in self._files:
+        for name, file in await asyncio.to_thread(merge_mail_folders, self._files):
             unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
             async for part in read_parts(unpacked):
                 if part.error is None:

@@ -14,7 +14,7 @@ from rich.progress import Progress
 from rich.table import Table
 from typer import prompt
 
-from ingestion.folders import format_path, list_files
+from ingestion.folders import format_path, list_files, name_file
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
@@ -180,7 +180,7 @@ class FileImport:
         for path in paths:
             if path.is_dir():
                 for file, _ in list_files(path, lambda failed, error: self._record_failure(format_path(failed), error)):
-                    yield format_path(file.relative_to(path)), file
+                    yield name_file(file, path), file
             elif path.is_file():
                 yield format_path(Path(path.name)), path
             else:

@@ -6,12 +6,8 @@ from ingestion.parsers.chats.messages import format_quote
 from ingestion.parsers.documents.markup import drop_media, parse_html
 
 _BLOCKS = ("p", "div", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "table", "ul", "ol", "pre", "hr")
-QUOTED = "//blockquote | //*[contains(@style, 'border-left') and contains(@style, 'solid')]"
+_QUOTED = "//blockquote | //*[contains(@style, 'border-left') and contains(@style, 'solid')]"
 """Elements that email clients display as quotations."""
-_REPLY_SEPARATOR = "//*[contains(@id, 'divRplyFwdMsg') or contains(@id, 'appendonsend')]"
-"""Outlook's separators. The quoted email follows them instead of being nested in them."""
-_SEPARATOR_MARK = "\ufdd0"  # Unicode reserves it for internal use.
-_MAX_QUOTE_CHARS = 5_000
 
 
 def html_to_text(name: str, markup: str) -> str:
@@ -26,8 +22,6 @@ def html_to_text(name: str, markup: str) -> str:
     tree = drop_media(parse_html(name, markup.encode("utf-8", "replace")))
     for head in tree.xpath("//head"):
         head.drop_tree()
-    for marker in tree.xpath(_REPLY_SEPARATOR)[:1]:
-        marker.text = _SEPARATOR_MARK + (marker.text or "")
 
     for element in tree.xpath("//*[not(ancestor-or-self::pre)]"):
         element.text = _collapse_whitespace(element.text)
@@ -38,17 +32,13 @@ def html_to_text(name: str, markup: str) -> str:
             block.text = "\n" + (block.text or "")
         block.tail = ("\n\n" if block.tag == "p" else "\n") + (block.tail or "")
 
-    for quote in reversed(tree.xpath(QUOTED)):  # innermost first
-        text = _quote(quote.text_content())
+    for quote in tree.xpath(_QUOTED):
+        if tree not in quote.iterancestors():  # It was within another one, and one ">" will do.
+            continue
+        text = format_quote(_tidy_lines(quote.text_content()))
         quote.clear(keep_tail=True)
-        quote.text = text
-    new, _, quoted = tree.text_content().partition(_SEPARATOR_MARK)
-    return _tidy_lines(new + _quote(quoted))
-
-
-def _quote(text: str) -> str:
-    """Format the start of a text as a paragraph of lines with ">". An empty text stays empty."""
-    return f"\n{format_quote(_tidy_lines(text)[:_MAX_QUOTE_CHARS])}\n" if text else ""
+        quote.text = f"\n{text}\n"
+    return _tidy_lines(tree.text_content())
 
 
 def _tidy_lines(text: str) -> str:

@@ -1,11 +1,12 @@
 """Parse emails (.eml, .emlx, .msg) and mailboxes (.mbox).
 
-Only the sender's new text is kept, without quoted or forwarded emails. Attachments are listed but not opened.
+Quoted and forwarded emails are labelled, and what a thread repeats is kept once. Attachments are listed but not opened.
 """
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from email import message_from_bytes
 from email.errors import HeaderParseError
@@ -28,16 +29,16 @@ from ingestion.parsers.base import (
     clean_line,
     clean_text,
 )
-from ingestion.parsers.chats.messages import format_author, local_to_utc, no_messages_error
+from ingestion.parsers.chats.messages import MIN_TIMESTAMP, format_author, local_to_utc, no_messages_error, split_author
 from ingestion.parsers.documents.text import decode_text, get_suffix
+from ingestion.parsers.mail import folders
 from ingestion.parsers.mail.html_body import html_to_text
-from ingestion.parsers.mail.mailboxes import ENVELOPE, TRUNCATED_HEADER
+from ingestion.parsers.mail.mailboxes import PATH_HEADER, TRUNCATED_HEADER, split_messages, unwrap_mail
 from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
-from ingestion.parsers.mail.quotes import QUOTE_PREFIX, EmailContext, find_quoted_mail, strip_quoted_text
+from ingestion.parsers.mail.quotes import EmailContext, find_quotations, remove_reply_prefix
+from ingestion.parsers.mail.repeats import remove_repeats
 
 _EMAIL_SUFFIXES = frozenset({".eml", ".emlx", ".mbox", ".mbx"})
-_EMLX_LENGTH = re.compile(rb"\A(\d{1,10}) *\r?\n(?=[!-9;-~]{1,60}:)")
-"""The byte count that starts an Apple Mail .emlx file. Apple's metadata follows the message."""
 _HEADER_BLOCK = re.compile(
     rb"^(?:>?From [^\r\n]{0,300}\r?\n)?((?:[!-9;-~]{1,60}:[^\r\n]{0,2000}\r?\n(?:[ \t][^\r\n]{0,2000}\r?\n)*){2,})"
 )
@@ -51,7 +52,6 @@ SENDER = re.compile(
 )
 _NAME_IN_COMMENT = re.compile(r"(?P<address>[^\s<>()]*(?: ?@| at )[^<>()]+) \((?P<name>[^<>]+)\)")
 """The older form "address (name)". Pipermail writes it, with " at " for "@" or with a scrambled address."""
-_ESCAPED_FROM = re.compile(rb"^>(?=>*From )", re.MULTILINE)
 SNIFF_BYTES = 65_536
 _CHARSET_SUPERSETS = {
     "iso-8859-1": "cp1252",
@@ -66,7 +66,7 @@ _MAX_MAILS = 20_000
 MAX_PARTS = 100  # MIME parts per email, including nested ones.
 _MAX_HEADER_BYTES = 262_144
 _MAX_FIELD_LENGTH = 2_000
-_MAX_RECIPIENTS = 500  # Per file.
+_MAX_RECIPIENTS = 30  # Per email.
 _MAX_ATTACHMENTS = 20  # names of attachments that are listed
 
 
@@ -80,7 +80,7 @@ class EmailParser:
         """
         if is_outlook(name, data):
             return True
-        head = _unwrap_emlx(data[:SNIFF_BYTES]).lstrip(b"\xef\xbb\xbf \t\r\n")
+        head = unwrap_mail(data[:SNIFF_BYTES])
         fields = _HEADER_BLOCK.match(head)
         if fields is None:
             return False
@@ -91,94 +91,74 @@ class EmailParser:
         """Parse one item per email, skipping spam, drafts and deleted mail.
 
         Raises:
-            RejectedInputError: If no email has new text, or there are too many.
+            RejectedInputError: If no email has text, or there are too many.
         """
-        builder = TextBuilder(name, options)
-        items: list[Item] = []
-        recipients: dict[str, None] = {}
-        unreadable = 0
-        empty = 0
-        spam = 0
-        discarded = 0
-        attachments = 0
-        quoting = 0
-
+        emails: list[_Email] = []
+        skipped = Counter({"Ends of very long mails": data.count(f"\n{TRUNCATED_HEADER}:".encode())})
         for number, email in enumerate(_iter_emails(name, data)):
             if number >= _MAX_MAILS:
                 raise RejectedInputError(
                     "too_large", f"{name!r} has more than {_MAX_MAILS:,} mails.", "Export a folder or a label of them."
                 )
-            if email is None:
-                unreadable += 1
-            elif email.is_spam:
-                spam += 1
-            elif email.is_discarded:
-                discarded += 1
-            elif email.text:
-                items.append(_render_email(builder, email))
-                attachments += len(email.attachments)
-                quoting += email.is_shortened
-                recipients |= dict.fromkeys(email.recipients)
-            elif options.has_llm and email.is_subject_own:
-                items.append(_render_email(builder, email._replace(text=email.subject)))
+            if isinstance(email, str):
+                skipped[email] += 1
             else:
-                empty += 1
-
-        skipped = {
-            SkipReason.UNREADABLE: unreadable,
-            "Mails marked as spam": spam,
-            "Drafts and deleted mails": discarded,
-            "Automatic mails and mails without new text": empty,
-            "Quoted or forwarded parts and signatures of mails": quoting,
-            "Attachments": attachments,
-            "Ends of very long mails": data.count(f"\n{TRUNCATED_HEADER}:".encode()),
-        }
-        if not items and spam:
-            raise RejectedInputError(
-                "empty", f"{name!r} holds only mails that are marked as spam.", "Export another folder."
-            )
-        if not items:
+                emails.append(email)
+                skipped["Attachments"] += len(email.attachments)
+        if not emails:
             raise no_messages_error(name, skipped)
 
-        if empty:
-            builder.add_line(f"({empty:,} mails hold no new words: they only quote, pass on or report.)")
-        if unreadable:
-            builder.add_line(f"({unreadable:,} mails could not be read.)")
+        builder = TextBuilder(name, options)
+        items = [_render_email(builder, email) for email in _remove_repeats_in_threads(emails)]
         return ParsedDocument(
             name=name,
             media_type="message/rfc822",
             text=builder.text,
             text_is_upload=False,
             source="mail",
-            addressed=tuple(recipients)[:_MAX_RECIPIENTS],
             items=tuple(items),
         ).with_skipped(skipped)
 
 
 class _Email(NamedTuple):
-    """A parsed email. `text` is the sender's new text, and `is_shortened` says whether the body had more."""
+    """A parsed email. `ancestors` are the IDs of the earlier emails of its thread, the one that it answers first."""
 
     author: str
     recipients: tuple[str, ...]
-    subject: str
+    context: EmailContext
     at: datetime | None
     key: str
     message_id: str
-    reply_to: ReplyTo
+    ancestors: tuple[str, ...]
     text: str
     attachments: tuple[str, ...]
-    is_spam: bool
-    is_discarded: bool
-    is_shortened: bool
+    is_sent: bool
     is_sender_doubtful: bool
-    is_subject_own: bool
+
+
+def _remove_repeats_in_threads(emails: Sequence[_Email]) -> list[_Email]:
+    """Return the emails in the same order, each without what it repeats of the nearest earlier one of its thread."""
+    result = list(emails)
+    text_by_id: dict[str, str] = {}
+    text_by_subject: dict[str, str] = {}
+    for index, email in sorted(enumerate(emails), key=lambda pair: pair[1].at or MIN_TIMESTAMP):
+        subject = remove_reply_prefix(email.context.subject)
+        earlier = next(filter(None, map(text_by_id.get, email.ancestors)), None)
+        if not email.ancestors and subject != email.context.subject:  # Some programs mark a reply only by "Re:".
+            earlier = text_by_subject.get(subject)
+        if earlier:
+            result[index] = email._replace(text=remove_repeats(email.text, earlier, email.context))
+        text_by_id[email.message_id] = email.text
+        text_by_subject[subject] = email.text
+    return result
 
 
 def _render_email(builder: TextBuilder, email: _Email) -> Item:
-    """Append an email's subject, sender, text and attachment names to `builder`, and return its item."""
-    builder.add_line(f"# {email.subject or 'Mail'}\n")
+    """Append an email's subject, sender, recipients, text and attachment names to `builder`, and return its item."""
+    builder.add_line(f"# {email.context.subject or 'Mail'}\n")
     stamp = f"{email.at:%Y-%m-%d %H:%M} UTC, " if email.at is not None else ""
-    builder.add_line(f"{stamp}{email.author or 'somebody'}:")
+    to = f" to {', '.join(email.recipients)}" if email.recipients else ""
+    builder.add_line(f"{stamp}{email.author or 'somebody'}{to}:")
     start, end = builder.add_line(email.text)
     if email.attachments:
         builder.add_line(f"(attached: {', '.join(email.attachments[:_MAX_ATTACHMENTS])})")
@@ -188,44 +168,30 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
         key=email.key,
         kind="message",
         author=email.author,
+        recipients=email.recipients,
         own=False if email.is_sender_doubtful else None,
+        is_sent=email.is_sent,
         text=email.text,
+        quoted=tuple(find_quotations(email.text, email.context)),
         start=start,
         end=end,
         at=email.at,
-        thread=email.subject,
+        thread=email.context.subject,
         label=email.message_id,
-        reply_to=email.reply_to,
+        # Never None, so that a mail is not read as an answer to its neighbour in the mailbox.
+        reply_to=ReplyTo(parent=email.ancestors[0] if email.ancestors else ""),
     )
 
 
-def _iter_emails(name: str, data: bytes) -> Iterator[_Email | None]:
-    """Yield each parsed email, or None for an unreadable one."""
+def _iter_emails(name: str, data: bytes) -> Iterator[_Email | str]:
+    """Yield each parsed email, or the reason to leave it out."""
     if is_outlook(name, data):
         yield _parse_email(name, parse_outlook_message(name, data))
         return
-    for raw in _split_messages(data):
+    for raw in split_messages(data):
         head = re.split(rb"\r?\n\r?\n", raw[: _MAX_HEADER_BYTES + 4], maxsplit=1)[0]
         is_bomb = len(head) > _MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
-        yield None if is_bomb else _parse_email(name, raw)
-
-
-def _split_messages(data: bytes) -> Iterator[bytes]:
-    """Yield each raw message of an mbox file without its envelope line, or the one message of another file."""
-    data = _unwrap_emlx(data).lstrip(b"\xef\xbb\xbf \t\r\n")
-    envelopes = list(ENVELOPE.finditer(data))
-    if not envelopes or envelopes[0].start() > 0:
-        yield re.sub(rb"\A>?From [^\r\n]*\r?\n", b"", data)
-        return
-    for number, envelope in enumerate(envelopes):
-        end = envelopes[number + 1].start() if number + 1 < len(envelopes) else len(data)
-        yield _ESCAPED_FROM.sub(b"", data[envelope.end() : end])
-
-
-def _unwrap_emlx(data: bytes) -> bytes:
-    """Return the message inside an Apple Mail .emlx file. Other data is returned unchanged."""
-    match = _EMLX_LENGTH.match(data)
-    return data if match is None else data[match.end() : match.end() + int(match[1])]
+        yield SkipReason.UNREADABLE if is_bomb else _parse_email(name, raw)
 
 
 class _RawHeaders(Compat32):
@@ -237,55 +203,50 @@ class _RawHeaders(Compat32):
         return value.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
 
 
-def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
-    """Parse one email's headers and new text, or return None if it cannot be read."""
+def _parse_email(name: str, raw: bytes | Mail) -> _Email | str:
+    """Parse one email, or return the reason to leave it out, as a key of `ParsedDocument.skipped`."""
     try:
         mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
-        parts = list(_iter_leaf_parts(mail))
-        body = "" if _is_automated(mail, parts) else clean_text(_extract_body(name, parts))
-        text = body and strip_quoted_text(body, _build_context(mail))
-        author, address = _parse_sender(mail)
-        message_id = clean_line(_get_header(mail, "Message-ID").strip(" <>"), 250)
-
-        return _Email(
-            author=author,
-            recipients=tuple(
-                format_author(clean_line(display_name, 120), address.lower())
-                for display_name, address in _parse_recipients(mail)
-            ),
-            subject=clean_line(_get_header(mail, "Subject"), 200),
-            at=_parse_date(_get_header(mail, "Date")),
-            key=f"mail:{address}:{message_id}" if message_id else "",
-            message_id=message_id,
-            reply_to=_parse_reply(mail, body, text),
-            text=text,
-            attachments=tuple(filter(None, map(_get_attachment_name, parts))),
-            is_spam=_is_spam(name, mail),
-            is_discarded=_is_discarded(name, mail),
-            is_shortened=len(text.split()) < len(body.split()),
-            is_sender_doubtful=_is_sender_doubtful(mail),
-            is_subject_own=_is_subject_own(mail) and not _is_automated(mail, parts),
-        )
+        return _read_email(name, mail)
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError):
-        return None
+        return SkipReason.UNREADABLE
 
 
-def _is_subject_own(mail: Mail) -> bool:
-    """Return whether the sender wrote a subject, rather than taking it from a mail that they answer or forward."""
-    context = _build_context(mail).normalize()
-    return bool(context.subject) and not context.is_reply
+def _read_email(name: str, mail: Mail) -> _Email | str:
+    """Read an email's headers and text, or return the reason to leave it out."""
+    labels = _list_labels(name, mail)
+    if _is_spam(mail, labels):
+        return "Mails marked as spam"
+    if _is_discarded(mail, labels):
+        return "Drafts and deleted mails"
 
+    parts = list(_iter_leaf_parts(mail))
+    subject = clean_line(_get_header(mail, "Subject"), 200)
+    references = f"{mail.get('References', '')} {mail.get('In-Reply-To', '')}"
+    ancestors = re.findall(r"<([^<>]+)>", references)[::-1]
+    text = clean_text(_extract_body(name, parts))
+    if not text and not ancestors and subject == remove_reply_prefix(subject):  # The subject says it all.
+        text = subject
+    if not text or _is_automated(mail, parts):
+        return "Automatic mails and mails without text"
 
-def _parse_reply(mail: Mail, body: str, new_text: str) -> ReplyTo:
-    """Return the ID and the quoted text of the email that this one answers. Both may be empty.
-
-    It is never None, so that a mail is not read as an answer to its neighbour in the mailbox. An inline reply has its
-    quotations in its own text.
-    """
-    is_inline = any(line.lstrip().startswith(QUOTE_PREFIX) for line in new_text.splitlines())
-    quote = "" if is_inline else find_quoted_mail(body, new_text, _build_context(mail))
-    parents = re.findall(r"<([^<>]+)>", _get_header(mail, "In-Reply-To") or _get_header(mail, "References"))
-    return ReplyTo(parent=parents[-1] if parents else "", quote=quote)
+    author, address = _parse_sender(mail)
+    recipients = _parse_recipients(mail)
+    message_id = clean_line(_get_header(mail, "Message-ID").strip(" <>"), 250)
+    names = tuple(split_author(person)[0] for person in (author, *recipients))
+    return _Email(
+        author=author,
+        recipients=recipients,
+        context=EmailContext(names, subject),
+        at=_parse_date(_get_header(mail, "Date")),
+        key=f"mail:{address}:{message_id}" if message_id else "",
+        message_id=message_id,
+        ancestors=tuple(ancestors),
+        text=text,
+        attachments=tuple(filter(None, map(_get_attachment_name, parts))),
+        is_sent=not labels.isdisjoint(folders.SENT),
+        is_sender_doubtful=_is_sender_doubtful(mail),
+    )
 
 
 def _parse_sender(mail: Mail) -> tuple[str, str]:
@@ -307,24 +268,14 @@ def _parse_sender(mail: Mail) -> tuple[str, str]:
     return format_author(display_name, address), address
 
 
-def _parse_recipients(mail: Mail) -> list[tuple[str, str]]:
-    """Return the (display name, address) of everybody in To and Cc."""
-    fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("To", "Cc") for value in mail.get_all(field, [])]
-    return [(_decode_field(display_name), address) for display_name, address in getaddresses(fields)]
-
-
-def _build_context(mail: Mail) -> EmailContext:
-    """Collect the people, subject and date from an email's headers, which help to recognise its quotations."""
-    fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("From", "To", "Cc") for value in mail.get_all(field, [])]
-    found = getaddresses(fields)
-    sent = _parse_date(_get_header(mail, "Date"))
-    return EmailContext(
-        people=tuple(_decode_field(display_name) for display_name, _ in found),
-        subject=_get_header(mail, "Subject"),
-        is_reply="In-Reply-To" in mail or "References" in mail,
-        addresses=tuple(address for _, address in found if "@" in address),
-        sent=sent and sent.date(),
-    )
+def _parse_recipients(mail: Mail) -> tuple[str, ...]:
+    """Return those in To, Cc and Bcc, formatted like a sender."""
+    fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("To", "Cc", "Bcc") for value in mail.get_all(field, [])]
+    recipients: list[str] = []
+    for name, address in getaddresses(fields):
+        if name or address:
+            recipients.append(format_author(clean_line(_decode_field(name), 120), clean_line(address).lower()))
+    return tuple(recipients[:_MAX_RECIPIENTS])
 
 
 def _iter_leaf_parts(mail: Mail) -> Iterator[Mail]:
@@ -371,30 +322,31 @@ def _is_automated(mail: Mail, parts: list[Mail]) -> bool:
 
 def _list_labels(name: str, mail: Mail) -> set[str]:
     """Return the mail's folders, labels and keywords in lower case."""
-    folders = [part.removesuffix(".mbox") for part in PurePosixPath(name).parts]
-    labels = [*folders, *_get_header(mail, "X-Gmail-Labels").split(",")]
+    path = PurePosixPath(_get_header(mail, PATH_HEADER) or name)
+    labels = [part.removesuffix(".mbox").partition(" (part ")[0] for part in path.parts]
+    labels += _get_header(mail, "X-Gmail-Labels").split(",")
     labels += _get_header(mail, "X-Keywords").replace(",", " ").split()
-    return {label.strip(" $").lower() for label in labels}
+    return {unicodedata.normalize("NFC", label.strip(' $"')).lower() for label in labels}
 
 
-def _is_discarded(name: str, mail: Mail) -> bool:
+def _is_discarded(mail: Mail, labels: set[str]) -> bool:
     """Return whether the mail was never sent, or was deleted. Thunderbird and mutt only flag a deletion."""
-    if _list_labels(name, mail) & {"trash", "bin", "deleted items", "deleted messages", "draft", "drafts"}:
+    if labels & (folders.DRAFTS | folders.TRASH):
         return True
-    if "D" in _get_header(mail, "X-Status"):
+    if _get_header(mail, "X-Unsent") == "1" or "D" in _get_header(mail, "X-Status"):
         return True
     flags = _get_header(mail, "X-Mozilla-Status")
     return bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & _MOZILLA_EXPUNGED)
 
 
-def _is_spam(name: str, mail: Mail) -> bool:
+def _is_spam(mail: Mail, labels: set[str]) -> bool:
     """Return whether a folder, label or filter marks the mail as spam.
 
     Spam often forges its recipient as the sender.
     """
     verdicts = (_get_header(mail, header).lower() for header in ("X-Spam", "X-Spam-Flag", "X-Spam-Status"))
     return (
-        not _list_labels(name, mail).isdisjoint(("spam", "junk", "junk email"))
+        not labels.isdisjoint(folders.SPAM)
         or any(verdict.startswith("yes") for verdict in verdicts)
         or _get_header(mail, "X-MS-Exchange-Organization-SCL") in ("5", "6", "7", "8", "9")
     )

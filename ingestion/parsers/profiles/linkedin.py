@@ -23,7 +23,7 @@ from ingestion.parsers.base import (
 )
 from ingestion.parsers.chats.messages import parse_utc_timestamp
 from ingestion.parsers.documents.csv_tables import Row, decode_csv, find_header_row, iter_csv_rows
-from ingestion.parsers.mail.quotes import EmailContext, strip_flattened_quotes
+from ingestion.parsers.mail.quotes import EmailContext, find_flattened_quotations
 from ingestion.parsers.profiles.careers import CareerBuilder, CareerEntry, parse_period
 from parley.events.imports import ItemKind
 
@@ -274,8 +274,8 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
             key += f":{digest[:12]}"
 
         thread = clean_line(row.get("CONVERSATION TITLE", "") or row.get("TO" if own else "FROM", ""))
-        text = strip_flattened_quotes(content, context)
-        yield _build_item("message", key, text, row, author, own=own, thread=thread)
+        item = _build_item("message", key, content, row, author, own=own, thread=thread)
+        yield item.replace(quoted=find_flattened_quotations(item.text, context))
 
 
 def _build_item(

@@ -75,10 +75,10 @@ function renderSpeakerForm(me, { files, speakers, needs_answer }, reload) {
   const submit = h("button.primary", "That is me");
   const onchange = () => (submit.disabled = !choices.querySelector("input:checked"));
   /** @param {Api.FileSpeaker} speaker */
-  const renderChoice = ({ name, sample }) => {
+  const renderChoice = ({ name, sample, is_person }) => {
     const isOfThisFile = files.findIndex((file) => file.speakers.includes(name)) === picker.selectedIndex;
     const label = h("span", h("b", name), isOfThisFile && sample && h("small", h("q", sample)));
-    return checkbox(label, { name: "names", value: name, onchange });
+    return checkbox(label, { name: "names", value: name, checked: needs_answer && is_person, onchange });
   };
   const showChoices = () => {
     const present = speakers.filter(({ name }) => files[picker.selectedIndex].speakers.includes(name));

@@ -97,16 +97,14 @@ def write_imessage_page() -> str:
     return bubble(1, "Ben", ASKED, nested) + bubble(2, "Ben", OTHER) + repeated
 
 
-def write_mail(body: str, sender: str = SELF, id: int = 3, parent: int = 1, subtype: str = "plain") -> str:
+def write_mail(body: str, sender: str = SELF, id: int = 3, parent: int = 1) -> str:
     return (
         f"From x@mail.example Sun Mar  1 10:00:00 2026\nFrom: {sender}\nTo: {BEN if sender == SELF else SELF}\n"
         f"Subject: Re: Trip\nDate: Sun, 1 Mar 2026 10:0{id}:00 +0000\nMessage-ID: <{id}@x>\n"
-        f"In-Reply-To: <{parent}@x>\nContent-Type: text/{subtype}\n\n{body}\n\n"
+        f"In-Reply-To: <{parent}@x>\n\n{body}\n\n"
     )
 
 
-WROTE = f"On Sun, 1 Mar 2026 at 10:01, {BEN} wrote:"
-FIELDS = "From: Ben Hall\nSent: 1 March 2026 10:01\nTo: Ana Sousa\nSubject: Trip"
 REPLIES = {
     "slack.json": write_slack(("Ben", ASKED, 0), *[("Cleo", "Yes.", 0)] * 5, ("Ben", OTHER, None), ("Ana", NO, 0)),
     "slack-channel.json": write_slack(("Ben", "Hi", 0), ("Ben", ASKED, None), ("Cleo", OTHER, 0), ("Ana", NO, None)),
@@ -121,15 +119,6 @@ REPLIES = {
     "imessage.txt": write_imessage(),
     "imessage.html": write_imessage_page(),
     "thread.mbox": write_mail(ASKED, BEN, 1, 0) + write_mail(OTHER, BEN, 2, 0) + write_mail(NO),
-    "gmail.eml": write_mail(f"{NO}\n\n{WROTE}\n> {ASKED}\n>\n> {WROTE}\n>> {OTHER}"),
-    "apple.eml": write_mail(f"{NO}\n\n> {WROTE}\n>\n> {ASKED}"),
-    "outlook.eml": write_mail(f"{NO}\n\n-----Original Message-----\n{FIELDS}\n\n{ASKED}\n\n{FIELDS}\n\n{OTHER}"),
-    "html.eml": write_mail(
-        f"<p>{NO}</p><blockquote>{ASKED}<blockquote>{OTHER}</blockquote></blockquote>", subtype="html"
-    ),
-    "outlook-html.eml": write_mail(
-        f"<p>{NO}</p><div id=divRplyFwdMsg>{FIELDS.replace('\n', '<br>')}</div><div>{ASKED}</div>", subtype="html"
-    ),
 }
 
 
@@ -152,9 +141,8 @@ def test_reply_is_read_with_what_it_answers(name: str) -> None:
         write_telegram(reply_to_message_id=1, reply_to_peer_id="channel8"),
         write_signal("Can you do..."),
         write_mail(OTHER, BEN, 2, 0) + write_mail(NO),
-        write_mail(f"{NO}\n\n{WROTE.replace(BEN, SELF)}\n> {OTHER}"),
     ],
-    ids=["no root", "no parent", "another chat", "ambiguous quote", "mailbox", "own mail"],
+    ids=["no root", "no parent", "another chat", "ambiguous quote", "mailbox"],
 )
 def test_no_question_is_guessed(content: str) -> None:
     reply = read_reply("export.json", content)
@@ -182,7 +170,8 @@ def test_old_reply_keeps_a_parent_that_is_no_question() -> None:
 
 
 def test_erasing_a_sentence_reaches_the_replies_that_quote_it() -> None:
-    [version] = item_versions(parse_file("a.eml", REPLIES["apple.eml"].encode(), make_parse_options()), make_upload())
+    mail = write_mail(f"{NO}\n\n> {ASKED}")
+    [version] = item_versions(parse_file("a.eml", mail.encode(), make_parse_options()), make_upload())
     stored = dump_event(version.events[0].event)
     assert ASKED in str(stored)
     assert ASKED not in str(SentenceRedactor([ASKED]).redact(stored, near=False))

@@ -8,6 +8,7 @@ import pytest
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.fuzzing import check_ranges
+from tests.unit.parsers.mail import remove_quotations
 from tests.unit.parsers.samples.linkedin import MESSAGES, export
 
 
@@ -36,13 +37,17 @@ Ana Costa,Mia Silva,"10/16/18, 12:05 PM",,I love ramen,OUTGOING,SENT
         "   Le 13 juin 2012 à 20:01, Mia Silva <hit-reply@linkedin.com> a écrit :   I hate tea.",
     ],
 )
-def test_quoted_email_is_stripped(quoted: str) -> None:
+def test_quoted_email_is_labelled(quoted: str) -> None:
     row = f'2-abc==,,Ana Costa,,Mia Silva,,2012-06-13 19:25:10 UTC,RE: Trip,"I love ramen.{quoted}",INBOX,,No\n'
     found = check_ranges(
         parse_file("x.zip", export(**{"messages.csv": MESSAGES.partition("2-abc")[0] + row}), make_parse_options())
     )
     (message,) = (item for item in found.items if item.kind == "message")
-    assert message.text.split() in (["I", "love", "ramen."], ["I", "love", "ramen.", "Ana"])
+    assert message.text.endswith("I hate tea.")
+    assert remove_quotations(message.text, message.quoted).split() in (
+        ["I", "love", "ramen."],
+        ["I", "love", "ramen.", "Ana"],
+    )
 
 
 def test_message_that_quotes_nothing_stays_as_it_was_written() -> None:

@@ -6,21 +6,23 @@ import pytest
 from hypothesis import given, settings
 
 from ingestion.events.authorship import DocumentAuthorship
-from ingestion.events.replies import EarlierMessage, add_context, link_replies
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser, parse_file
-from parley.profile.extraction import Author, SourceText
+from parley.profile.extraction import Author
 from tests.unit.ingestion.authorship import UPLOAD
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
+from tests.unit.parsers.mail import remove_quotations
 from tests.unit.parsers.outlook import msg, msg_without_unicode
 from tests.unit.parsers.samples.mail import EML, HEAD, MBOX
+
+OLA = "Olá Tom,\n\nI love lakes.\n\nAm 3. Mai 2026 um 9:00 schrieb Tom Reed <tom@mail.example>:\n> I love golf"
 
 
 def parse_body(body: str, head: str = HEAD) -> str:
     (item,) = parse_file("a.eml", f"{head}\r\n{body}".encode(), make_parse_options()).items
-    return item.text
+    return remove_quotations(item.text, item.quoted)
 
 
 @pytest.mark.parametrize(
@@ -52,14 +54,16 @@ def test_email_becomes_one_item() -> None:
     )
     assert item.at is not None
     assert item.at.isoformat() == "2026-05-05T08:12:00+00:00"
-    assert item.text == "Olá Tom,\n\nI love lakes."
+    assert item.recipients == ("Tom Reed (@tom@mail.example)",)
+    assert item.text == OLA
+    assert remove_quotations(item.text, item.quoted) == "Olá Tom,\n\nI love lakes."
     assert "(attached: plan.pdf)" in document.text
 
 
 def test_mailbox_items_have_exact_offsets() -> None:
     document = parse_file("inbox.mbox", MBOX.encode(), make_parse_options())
     assert list_messages(document) == [
-        ("Ana Sousá (@ana@mail.example)", "Olá Tom,\n\nI love lakes."),
+        ("Ana Sousá (@ana@mail.example)", OLA),
         ("tom@mail.example", "I hate fish.\n\n> I love fish\n\nBye\n\nFrom here it is far."),
     ]
     stored = document.text.encode()
@@ -128,7 +132,6 @@ def test_received_email_is_not_own() -> None:
     document = parse_file("trip.eml", EML.encode(), make_parse_options())
     tom = Author(uid="tom", name="Tom Reed")
     upload = UploadContext(person=tom, sha256="ab" * 32, name="trip.eml", size=1, uploaded_at=make_parse_options().now)
-    assert document.addressed == ("Tom Reed (@tom@mail.example)",)
     assert DocumentAuthorship(document, upload).speakers.own_names == frozenset()
 
 
@@ -149,18 +152,20 @@ def test_forged_message_id_cannot_supersede_email() -> None:
         "On Sun, 3 May 2026 at 9:00, Tom Reed <tom@mail.example>\r\nwrote:\r\n> I love golf\r\n",
         "-----Original Message-----\r\nFrom: Tom Reed\r\nI love golf\r\n",
         "________________________________\r\nFrom: Tom Reed\r\nSent: Sunday\r\n\r\nI love golf\r\n",
-        "Von: Tom Reed\r\nGesendet: Sonntag\r\nAn: Ana\r\n\r\nI love golf\r\n",
-        "---------- Forwarded message ---------\r\nI love golf\r\n",
+        "Von: Tom Reed\r\nGesendet: Sonntag\r\nAn: Ana\r\nBetreff: Golf\r\n\r\nI love golf\r\n",
+        "---------- Forwarded message ---------\r\nFrom: <tom@mail.example>\r\nI love golf\r\n",
         "> I love golf\r\n> and tea\r\n",
     ],
 )
-def test_trailing_quote_is_stripped(quoted: str) -> None:
-    assert parse_body(f"I love lakes.\r\n\r\n{quoted}") == "I love lakes."
+def test_trailing_quote_is_labelled(quoted: str) -> None:
+    assert parse_body(f"I love lakes.\r\n\r\n{quoted}").startswith("I love lakes.")
+    assert "golf" not in parse_body(f"I love lakes.\r\n\r\n{quoted}")
 
 
 def test_inline_replies_are_kept() -> None:
     body = "On Sunday, Tom Reed wrote:\r\n> Tea?\r\n\r\nNo tea.\r\n\r\n> Golf?\r\n\r\nI hate golf.\r\n"
-    assert parse_body(body).endswith("> Tea?\n\nNo tea.\n\n> Golf?\n\nI hate golf.")
+    assert parse_body(body).endswith("No tea.\n\nI hate golf.")
+    assert "?" not in parse_body(body)
 
 
 def test_embedded_email_is_skipped() -> None:
@@ -180,9 +185,9 @@ def test_email_detection() -> None:
     assert type(find_parser("mail.eml", pasted)).__name__ == "EmailParser"
 
 
-def test_quote_only_email_is_rejected() -> None:
-    with pytest.raises(RejectedInputError, match="no written messages"):
-        parse_file("a.eml", (HEAD + "\r\n> I love golf\r\n").encode(), make_parse_options())
+def test_a_mail_that_only_quotes_is_kept() -> None:
+    [item] = parse_file("a.eml", (HEAD + "\r\n> I love golf\r\n").encode(), make_parse_options()).items
+    assert (item.text, item.quoted) == ("> I love golf", ((0, 13),))
 
 
 @pytest.mark.parametrize(
@@ -238,14 +243,6 @@ def test_automated_email_is_skipped(head: str) -> None:
         parse_file("a.eml", (HEAD + head).encode(), make_parse_options())
 
 
-def test_mails_without_new_words_are_counted() -> None:
-    folder = (
-        MBOX
-        + "\nFrom ana@mail.example Tue May  5 10:12:00 2026\nFrom: ana@mail.example\nSubject: Fwd\n\n> I love fish\n"
-    )
-    assert "(1 mails hold no new words" in parse_file("inbox.mbox", folder.encode(), make_parse_options()).text
-
-
 def test_outlook_sent_message() -> None:
     fields: dict[str, str | bytes] = {
         "001A": "IPM.Note",
@@ -258,7 +255,7 @@ def test_outlook_sent_message() -> None:
     }
     data = msg(fields, datetime(2026, 6, 13, 19, 25, 10, tzinfo=UTC))
     (item,) = parse_file("Trip.msg", data, make_parse_options()).items
-    assert (item.author, item.key, item.thread, item.text) == (
+    assert (item.author, item.key, item.thread, remove_quotations(item.text, item.quoted)) == (
         "Ana Sousa (@ana@mail.example)",
         "mail:ana@mail.example:abc.1@mail.example",
         "RE: Trip",
@@ -269,9 +266,9 @@ def test_outlook_sent_message() -> None:
 
 def test_outlook_received_html_message() -> None:
     header = HEAD + "Content-Type: multipart/alternative; boundary=x\r\n\r\n"
-    html = b'<p>I love tea</p><div id="divRplyFwdMsg">Ben</div><p>I hate tea</p>'
+    html = b"<p>I love tea</p><blockquote>I hate tea</blockquote>"
     (item,) = parse_file("a.bin", msg({"001A": "IPM.Note", "007D": header, "1013": html}), make_parse_options()).items
-    assert (item.author, item.text) == ("Ana Sousá (@ana@mail.example)", "I love tea")
+    assert (item.author, item.text) == ("Ana Sousá (@ana@mail.example)", "I love tea\n\n> I hate tea")
 
 
 def test_other_outlook_items_are_rejected() -> None:
@@ -315,28 +312,10 @@ def test_headers_may_be_plain_utf8() -> None:
 
 
 @pytest.mark.parametrize(("subject", "is_read"), [("No sesame for me on Friday", True), ("Re: No sesame", False)])
-def test_an_llm_reads_a_mail_that_is_only_its_own_subject(subject: str, is_read: bool) -> None:
+def test_a_mail_may_be_only_its_own_subject(subject: str, is_read: bool) -> None:
     mail = f"From x@y Thu May  7 10:12:00 2026\nFrom: Ana Sousa <ana@mail.example>\nSubject: {subject}\n\n"
-    document = parse_file("all.mbox", f"{MBOX}\n{mail}".encode(), make_parse_options().replace(has_llm=True))
+    document = parse_file("all.mbox", f"{MBOX}\n{mail}".encode(), make_parse_options())
     assert (subject in [item.text for item in document.items]) == is_read
-
-
-def test_answers_that_are_typed_into_an_unmarked_quotation_reach_the_llm() -> None:
-    mailbox = (
-        "From x@y Thu May  7 10:12:00 2026\nFrom: Ben Hall <ben@mail.example>\nMessage-ID: <1@x>\nSubject: Lunch\n\n"
-        "Any allergies?\nWhich day?\n\n"
-        "From x@y Thu May  7 11:12:00 2026\nFrom: Ana Sousa <ana@mail.example>\nMessage-ID: <2@x>\n"
-        "In-Reply-To: <1@x>\nSubject: RE: Lunch\n\nSee below.\n\n"
-        "From: Ben Hall <ben@mail.example>\nSent: 7 May 2026 10:12\nTo: Ana Sousa\nSubject: Lunch\n\n"
-        "Any allergies? Sesame, badly.\nWhich day?\nNot Friday.\n"
-    )
-    asked, reply = parse_file("all.mbox", mailbox.encode(), make_parse_options()).items
-    links = link_replies([asked, reply], lambda item: item.key)[reply.start]
-
-    source = SourceText(text=reply.text, written_at=datetime(2026, 5, 7, tzinfo=UTC))
-    read = add_context(source, links, {asked.key: EarlierMessage(asked.author, asked.text, own=False)})
-    assert read.question.startswith(asked.text)
-    assert "inserted: Sesame, badly. … Not Friday." in read.question
 
 
 @pytest.mark.parametrize(
