@@ -81,7 +81,7 @@ async def describe_notification(
     if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
         history = RoomHistory(await read_listed_room(journal, room.stream))
-        if history.opening and history.get_config().has_debate:
+        if history.opening and history.get_config().has_debate:  # It may have become a poll since its summary.
             if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
                 return None
             heading, text = words

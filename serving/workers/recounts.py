@@ -30,15 +30,7 @@ class RoomChecks:
         )
 
     async def follow_events(self, events: Sequence[StoredEvent]) -> None:
-        """Check rooms for recounts and conflicts after new events of one twin or room.
-
-        Without an LLM that happens at once, and otherwise in a queued job.
-        """
-        await self._adapters.llm.refresh()
-        if self._adapters.model is None:
-            await self._recounts.handle_events(events)
-            return
-
+        """Queue a job that checks rooms for recounts and conflicts, after new events of one twin or room."""
         stream = events[0].stream
         args = {"stream": stream, "first": events[0].version, "last": events[-1].version}
         if stream.startswith("twin/"):  # The job is erased with its person.
@@ -73,9 +65,7 @@ class RoomChecks:
         return imports.replace(is_awaited=imports.is_awaited or bool(messages))
 
     async def follow_reading(self, person: str) -> None:
-        """Queue a job that tells a person's rooms how far the LLM has read their text. Offline, events tell them."""
-        await self._adapters.llm.refresh()
-        if self._adapters.model:
-            lock = f"{RECOUNT_TASK}/{twin_address(person)}"
-            job = NewJob(task=RECOUNT_TASK, args={"person": person}, lock=lock, dedupe_key=lock, priority=1)
-            await self._adapters.postgres.enqueue([job])
+        """Queue a job that tells a person's rooms how far their text has been read."""
+        lock = f"{RECOUNT_TASK}/{twin_address(person)}"
+        job = NewJob(task=RECOUNT_TASK, args={"person": person}, lock=lock, dedupe_key=lock, priority=1)
+        await self._adapters.postgres.enqueue([job])
