@@ -92,10 +92,10 @@ class Recorder:
 
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
         sources = await self._build_sources(pending)
-        sources = [text.replace(states_nothing=states_nothing, may_be_set_aside=may_set_aside) for text in sources]
+        sources = [text.replace(may_be_set_aside=may_set_aside) for text in sources]
         costs: list[Cost] = []
         with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
-            extraction = await self._extract(first, sources, author, known)
+            extraction = await self._extract(first, sources, author, known, states_nothing=states_nothing)
 
         events: list[NewEvent] = []
         if extraction.unread and not isinstance(first.event, MessageSent):  # The chat may yet handle it as a request.
@@ -111,12 +111,15 @@ class Recorder:
         return written
 
     async def _extract(
-        self, first: _Message, sources: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]
+        self,
+        first: _Message,
+        sources: Sequence[SourceText],
+        author: Author,
+        known: Sequence[ProfileEntry],
+        *,
+        states_nothing: bool,
     ) -> Extraction:
-        """Extract the texts of `first` and its followers. An LLM gets the `known` entries that they may correct."""
-        if self._dependencies.model is None:
-            return await self._extractor.extract(sources, author, known)
-
+        """Extract the texts of `first` and its followers, beside the `known` entries that they may correct."""
         searches = join_searches([sentence for source in sources for sentence in split_quotable(source.text)])
         if not isinstance(first.event, MessageSent):
             searches += join_searches([source.question for source in sources if source.question])
@@ -124,11 +127,11 @@ class Recorder:
 
         turns = await self._find_earlier_turns(first.event.session_id, first.version)
         context = ChatContext(author, turns, self._fold.state.silenced)
-        if context.may_state_something(sources[0]):
-            searches += [turn.content for turn in turns[-2:]]  # "That has changed" names no subject.
-            known = await self._selector.select(known, searches)
-        else:  # It is read only if it names an allergy.
-            known = [entry for entry in known if entry.value.is_hard]
+        if states_nothing and not context.follows_question(sources[0]):
+            return Extraction()
+
+        searches += [turn.content for turn in turns[-2:]]  # "That has changed" names no subject.
+        known = await self._selector.select(known, searches)
         return await context.extract(self._extractor, sources[0], known, stands_alone=str(first.id) == self._standalone)
 
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:

@@ -15,13 +15,10 @@ from actors.chat.confirmation import (
     IMPORT_RUNNING,
     LIMITS_LINK,
     MESSAGE_WAITS,
-    NAME_THE_SECRET,
-    NOTHING_READ,
     NOTHING_RECORDED,
     PART_NOT_READ,
     REST_NOT_RECORDED,
     describe_changes,
-    describe_confidential,
     list_changes,
     list_usual,
     report_standing,
@@ -29,7 +26,6 @@ from actors.chat.confirmation import (
 )
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
-from actors.chat.job import TELL_OUTCOME
 from actors.chat.portrait import count_messages
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
@@ -42,31 +38,26 @@ from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
-from actors.profile.sentence_types import keep_statements
 from actors.profile.unread import build_unread_event
 from actors.twin_memory import TwinMemory
-from offline.chat.generator import needs_search
-from offline.chat.greetings import strip_greeting
 from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
-from parley.commands import Command, find_named_secret
-from parley.errors import LlmError, LlmUnavailable, RetrievalError
+from parley.commands import Command
+from parley.errors import LlmUnavailable, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
-from parley.records import Evidence, Memory
+from parley.records import Memory
 from parley.schedule import DateRange
 from parley.text.quotation import split_by_author
-from parley.text.words import split_words
 
 log = logging.getLogger(__name__)
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _SEARCH_CONTEXT = 2  # earlier messages that the writer of searches sees
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
-_PRECAUTION = "To be safe, I have made your previous message private"
 _STOPPED = "You stopped this answer, so I may not have done what you asked."
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
@@ -95,7 +86,6 @@ class _Exchange:
         found: The results of that search, and the session's earlier turns.
         sink: Streams text to the sender.
         fold: What the twin knows. After a command, it is a copy that already shows the command's effect.
-        has_llm: An LLM writes the reply.
         recorded: What the message has changed in the profile.
         events: What must be committed with the answer.
     """
@@ -106,17 +96,14 @@ class _Exchange:
     toolbox: Toolbox
     sink: TextSink
     fold: ProfileFold
-    has_llm: bool
     recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
     answer: Answer = field(default_factory=lambda: Answer(text=""))
     events: Sequence[NewEvent] = ()
 
-    async def report(self, kind: ReceiptKind, part: Answer) -> None:
-        """Add what code has to say: as a receipt beside an LLM's reply, or else to the reply, which is streamed."""
-        if part.text and self.has_llm:
-            part = part.replace(text="", receipts=[Receipt(kind=kind, text=part.text)])
-        elif part.text:
-            await self.sink(_choose_separator(self.answer.text) + part.text)
+    def report(self, kind: ReceiptKind, part: Answer) -> None:
+        """Add what code has to say, as a receipt beside the reply."""
+        if part.text:
+            part = part.replace(text="", receipts=[*part.receipts, Receipt(kind=kind, text=part.text)])
         self.answer = _join_answers(self.answer, part)
 
 
@@ -153,7 +140,7 @@ class TwinChat:
         exchange = await self._gather_evidence(message, search, is_owner=is_owner)
 
         reply = await self._generate_reply(exchange)
-        exchange.answer = _convert_reply(reply, exchange.found, has_llm=exchange.has_llm)
+        exchange.answer = _convert_reply(reply, exchange.found)
         if is_owner and reply.stands_alone:
             self._memory.recorder.note_standalone(str(message.id))
         if reply.is_statement:
@@ -162,35 +149,29 @@ class TwinChat:
         stated = exchange.recorded.entries  # A command may take some of them back.
 
         await self._run_button_tool(exchange)
-        command = _find_command(reply, message) if is_owner else None
+        command = reply.command if is_owner else None
         if command:
             await self._run_command(exchange, command)
 
         if is_owner:
-            is_unread = _leaves_unread(exchange, reply, command)
-            await self._report_changes(exchange, reply, has_command=command is not None)
-            if is_unread:
-                await _report_unread(exchange)
+            exchange.report("recorded", _report_recorded(exchange, is_statement=reply.is_statement))
+            if reply.leaves_unread:
+                _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
-        if command or reply.kind == "unknown":
-            await self._tell_outcome(exchange)
+        answer = await self._dependencies.answerer.conclude(exchange.answer, _find_last_words(exchange), exchange.sink)
         self._stops.pop(message.id, None)
-        return exchange.answer, exchange.events
+        return answer, exchange.events
 
     async def _gather_evidence(
         self, message: StoredEvent[MessageSent], search: RetrievalRequest, *, is_owner: bool
     ) -> _Exchange:
-        """Start an exchange with all that its answer may rest on. Offline, the owner's statement needs no search."""
+        """Start an exchange with all that its answer may rest on."""
         sent = message.event
         fold = self._memory.fold
 
-        fresh: list[Memory] = []
-        if self._dependencies.model or sent.tool or not is_owner or needs_search(sent.content, fold.name):
-            written = await self._write_searches(message, search) if is_owner and not sent.tool else ()
-            fresh = await self._load_fresh(message)
-            found = await self._retrieve(search, fresh, written)
-        else:
-            found = Retrieved(turns=await self._retrieval.load_turns(search))
+        written = await self._write_searches(message, search) if is_owner and not sent.tool else ()
+        fresh = await self._load_fresh(message)
+        found = await self._retrieve(search, fresh, written)
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
 
         if search.cited:
@@ -198,8 +179,7 @@ class TwinChat:
                 await self._retrieval.add_cited(search, found)
 
         toolbox = self._build_toolbox(sent, search, fresh)
-        has_llm = self._dependencies.model is not None
-        return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, has_llm)
+        return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold)
 
     async def _write_searches(self, message: StoredEvent[MessageSent], search: RetrievalRequest) -> Sequence[str]:
         """Have an LLM write searches for the owner's message, which it reads after their previous ones.
@@ -225,8 +205,6 @@ class TwinChat:
         if picked := find_picked(exchange.found.turns, message):
             return Reply(kind="command", command=picked.command, states_nothing=True)
 
-        if self._dependencies.model is None:  # The offline reply depends on what was recorded.
-            exchange.recorded = await self._memory.record_message(message)
         await self._announce(message.event, "Thinking")
         return await self._write_until_stopped(exchange)
 
@@ -251,7 +229,7 @@ class TwinChat:
             tool = parse_call(call.name, call.arguments)
             result = await exchange.toolbox.answer(tool, self._build_request(exchange))
             exchange.answer = exchange.answer.replace(kind=result.kind)
-            await exchange.report("result", result)
+            exchange.report("result", result)
 
     async def _run_command(self, exchange: _Exchange, command: Command) -> None:
         """Plan the events of a command such as "forget", say what they do, and answer any question beside it."""
@@ -275,7 +253,7 @@ class TwinChat:
         else:
             result = await runner.run()
         exchange.events = result.events
-        await exchange.report("command", result.answer)
+        exchange.report("command", result.answer)
 
         # Nothing is committed yet, so the rest of the answer reads a preview.
         exchange.fold, previewed = preview_events(exchange.fold, message, result.events)
@@ -290,61 +268,27 @@ class TwinChat:
         found = await self._retrieve(search, fresh)
         request = build_request(search, found, exchange.fold, self._dependencies.clock.now())
 
-        if exchange.answer.text:
-            await exchange.sink(" ")
         reply = await self._dependencies.answerer.answer(replace(request, history=()), exchange.sink)
-        exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found, has_llm=exchange.has_llm))
-
-    async def _report_changes(self, exchange: _Exchange, reply: Reply, *, has_command: bool) -> None:
-        """Tell the owner what their message changed in the profile, and what it made private as a precaution.
-
-        If the message `has_command`, what that has reported as private is not repeated.
-        """
-        reported = exchange.answer.evidence if has_command else ()
-        hidden = _find_newly_confidential(exchange, reported)
-        is_statement = reply.is_statement and not (has_command or hidden)
-
-        await exchange.report("recorded", _report_recorded(exchange, is_statement=is_statement))
-        await exchange.report("recorded", _report_precaution(hidden, exchange.fold, has_command=has_command))
+        exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
     async def _add_warnings(self, exchange: _Exchange, stated: Sequence[ProfileEntry], *, was_importing: bool) -> None:
         """Warn of a running import, of rooms that the `stated` entries conflict with, and of limits that remain."""
         if was_importing:
-            await exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
+            exchange.report("warning", Answer(text=IMPORT_RUNNING, importing=True))
 
         kept_values = [entry.value for entry in exchange.recorded.entries]
         kept = [entry for entry in stated if entry.value in kept_values]
         conflicts = await warn_of_conflicts(self._principal.uid, kept, self._dependencies)
-        await exchange.report("warning", conflicts)
+        exchange.report("warning", conflicts)
 
-        await exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
-
-    async def _tell_outcome(self, exchange: _Exchange) -> None:
-        """Have an LLM that has not replied yet say what the receipts say. If it fails, they stand alone."""
-        model = self._dependencies.model
-        answer = exchange.answer
-        if model is None or answer.text or any(receipt.kind == "failure" for receipt in answer.receipts):
-            return
-
-        last_words = exchange.message.event.content
-        if find_picked(exchange.found.turns, exchange.message):  # A number shows no language.
-            last_words = exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text
-
-        try:
-            text = await TELL_OUTCOME.run(model, last_words, answer.receipts)
-        except LlmError as error:
-            log.warning("the LLM did not tell the outcome of a chat message", extra={"code": error.code})
-            return
-        exchange.answer = answer.replace(text=text)
-        await exchange.sink(text)
+        exchange.report("warning", report_standing(exchange.recorded, exchange.fold.profile))
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask about a known fact as the owner, and report whether it was retrieved and used. Nothing is stored.
 
         Search results do not count as an answer. Raises LlmUnavailable if the LLM gave none.
         """
-        wide = self._dependencies.model is not None
-        search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=wide)
+        search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=True)
         found = await self._retrieve(search, ())
         request = build_request(search, found, fold, self._dependencies.clock.now())
 
@@ -373,9 +317,8 @@ class TwinChat:
             theirs = await self._dependencies.people.get_memberships(sent.sender)
             projects = frozenset(ours & (theirs | parse_planner_projects(sent.sender)))
 
-        wide = self._dependencies.model is not None
-        search = RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide)
-        return replace(search, cited=await self._retrieval.load_citations(search)) if wide else search
+        search = RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide=True)
+        return replace(search, cited=await self._retrieval.load_citations(search))
 
     async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
         """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""
@@ -396,7 +339,7 @@ class TwinChat:
         """
         found = await self._retrieval.gather(search)
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
-        if self._dependencies.model and search.text:  # Code reads all entries.
+        if search.text:
             found.nearest = await self._memory.selector.rank([search.text, *written])
         return found
 
@@ -439,50 +382,32 @@ class TwinChat:
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
         """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""
         request = build_request(exchange.search, exchange.found, exchange.fold, self._dependencies.clock.now())
-        request = replace(request, recorded=exchange.recorded.entries, tools=exchange.toolbox)
+        request = replace(request, recorded=exchange.recorded, tools=exchange.toolbox)
         if not request.is_owner:
             return request
 
         undo_buffer = exchange.fold.state.undo_buffer
         can_undo = undo_buffer is not None and undo_buffer.next_message in (None, str(exchange.message.id))
-        return replace(request, command_text=_keep_own_words(exchange.message), can_undo=can_undo)
+        record = partial(self._record_early, exchange)
+        return replace(request, command_text=_keep_own_words(exchange.message), can_undo=can_undo, record=record)
+
+    async def _record_early(self, exchange: _Exchange) -> AnswerRequest:
+        """Record what the message states while its reply is written, and return the generator's input anew."""
+        exchange.recorded = await self._memory.record_message(exchange.message)
+        return self._build_request(exchange)
 
 
-def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | None:
-    """Return the command that the generator found in the owner's own words, or None.
-
-    A request for secrecy that names its subject stands even if the LLM has failed.
-    """
-    words = _keep_own_words(message)
-    if not words:
-        return None
-    if reply.command is None and reply.kind == "unanswered":
-        return find_named_secret(words)
-    return reply.command
+def _find_last_words(exchange: _Exchange) -> str:
+    """Return words in the language of the conversation. A button's label and a number from a list show none."""
+    if find_picked(exchange.found.turns, exchange.message):
+        return exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text or exchange.message.event.content
+    return "" if exchange.message.event.tool else exchange.message.event.content
 
 
-def _leaves_unread(exchange: _Exchange, reply: Reply, command: Command | None) -> bool:
-    """Return whether any of the owner's message was understood neither as a statement nor as a request."""
-    content = exchange.message.event.content
-    unread = (strip_greeting(content[start:end]) for start, end in exchange.recorded.unread)
-    sentences = [sentence for sentence in unread if sentence]
-    if not sentences or reply.states_nothing:
-        return False
-
-    if command:
-        names_nothing_known = exchange.answer.pick_list is not None or not exchange.answer.evidence
-        may_tell_secret = command.action == "keep_private" and names_nothing_known
-        handled = split_words(f"{command.quote} {command.question}")
-        return may_tell_secret or not set(split_words(" ".join(sentences))).issubset(handled)
-    if reply.may_state_more or reply.kind == "recorded":
-        return True
-    return reply.is_statement and any(map(keep_statements, sentences))
-
-
-async def _report_unread(exchange: _Exchange) -> None:
+def _report_unread(exchange: _Exchange) -> None:
     """Say if a message was recorded only in part, and plan the event by which the owner is asked for their limits."""
     if exchange.recorded.entries:
-        await exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
+        exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
     if not exchange.fold.state.unread.covers_messages:
         exchange.events = [*exchange.events, build_unread_event(exchange.message)]
 
@@ -501,20 +426,6 @@ def _keep_own_words(message: StoredEvent[MessageSent]) -> str:
     return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
-def _find_newly_confidential(exchange: _Exchange, reported: Sequence[Evidence]) -> list[ProfileEntry]:
-    """Return the previous message's entries if the privacy filter has made them confidential because of this one.
-
-    Those that the answer has already `reported` are left out.
-    """
-    if not exchange.message.event.requests_secrecy:
-        return []
-
-    sent_times = [turn.occurred_at for turn in exchange.found.turns if turn.event.role == "person"]
-    previous_entries = [entry for entry in exchange.fold.profile.current if entry.stated_at in sent_times[-1:]]
-    reported_ids = {evidence.id for evidence in reported}
-    return [entry for entry in previous_entries if entry.confidential and entry.id not in reported_ids]
-
-
 def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
     """Say what was recorded from the message, or that a statement changed nothing."""
     recorded = exchange.recorded
@@ -528,7 +439,7 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
         sentences.append(PART_NOT_READ)
         links.append(LIMITS_LINK)
     if is_statement and not sentences:
-        sentences.append(NOTHING_RECORDED if exchange.has_llm else NOTHING_READ)
+        sentences.append(NOTHING_RECORDED)
         links.append(LIMITS_LINK)
     if exchange.message.event.is_edit:
         sentences.append(_EDITED)
@@ -541,17 +452,6 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
         recorded=list_changes(recorded, profile),
         links=tuple(links),
     )
-
-
-def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has_command: bool) -> Answer:
-    """Say which entries were made private as a precaution. The text is empty if none was.
-
-    The privacy filter cannot tell what a request is about, so its effect is not worded as what was asked for.
-    """
-    if not hidden:
-        return Answer(text="")
-    text = describe_confidential(hidden, fold, _PRECAUTION)
-    return Answer(text=text if has_command else f"{text} {NAME_THE_SECRET}", evidence=cite_entries(hidden))
 
 
 def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
@@ -568,14 +468,14 @@ def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent]
     )
 
 
-def _convert_reply(reply: Reply, found: Retrieved, *, has_llm: bool) -> Answer:
+def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
     """Turn a generator's reply into an answer that also names the sources that were read or unavailable.
 
-    An LLM sees the session's earlier answers, so whatever was read for those counts as read for this one.
+    A generator sees the session's earlier answers, so whatever was read for those counts as read for this one.
     """
     read = list(reply.read)
     quoted_rooms = dict(reply.quoted_rooms)
-    if has_llm and (reply.text or reply.receipts):
+    if reply.text or reply.receipts:
         for turn in select(found.turns, MessageAnswered):
             read += turn.event.answer.read
             quoted_rooms |= turn.event.answer.quoted_rooms
@@ -594,22 +494,10 @@ def _convert_reply(reply: Reply, found: Retrieved, *, has_llm: bool) -> Answer:
     )
 
 
-def _choose_separator(text: str) -> str:
-    """Return the white space between an answer's text so far and its next part.
-
-    What follows a list starts a new line. What follows a question starts a paragraph, so that it is not buried.
-    """
-    if text.endswith("?"):
-        return "\n\n"
-    if "\n" in text:
-        return "\n"
-    return " " if text else ""
-
-
 def _join_answers(first: Answer, second: Answer) -> Answer:
-    """Merge two parts of an answer, with their citations and links. The result has the kind of the first."""
+    """Merge two parts of an answer, of which at most one has text. The result has the kind of the first."""
     return Answer(
-        text=(first.text + _choose_separator(first.text) + second.text).strip(),
+        text=first.text or second.text,
         receipts=first.receipts + second.receipts,
         kind=first.kind,
         evidence=tuple({evidence.id: evidence for evidence in (*first.evidence, *second.evidence)}.values()),

@@ -42,7 +42,7 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
-from parley.text.style import StyleTally, describe_style
+from parley.text.style import WritingStyle, describe_style
 
 log = logging.getLogger(__name__)
 
@@ -534,7 +534,7 @@ class TwinMemory:
     async def _update_profile_memories(self) -> None:
         """Bring the memories of the person's writing style and of their values up to date."""
         uid = self.principal.uid
-        style = describe_style(self.fold.writing.count_style(), self.principal.name)
+        style = describe_style(self.fold.writing.measure(), self.principal.name)
         if style:
             await self._replace_memory(make_style_memory_id(uid), style)
 
@@ -578,10 +578,10 @@ class TwinMemory:
         with suppress(RetrievalError):  # The search that follows reports it.
             await self.retrieval.index_backlog(self.unprojected)
 
-    async def voice(self) -> StyleTally:
+    async def voice(self) -> WritingStyle:
         """Return up-to-date statistics of the person's writing style."""
         await self.catch_up()
-        return self.fold.writing.count_style()
+        return self.fold.writing.measure()
 
     async def profile(self, only: Collection[str] | None = None) -> Profile:
         """Return the up-to-date profile, or an excerpt for the IDs in `only`.

@@ -167,7 +167,6 @@ class NewMemory(Value):
     session_id: str | None = None
     turn: int | None = None
     expiration_date: str | None = None  # ISO date; only for low-importance chat
-    is_question: bool = False  # a chat message that only asks
     embedded_text: str | None = None  # what is embedded, when it is not the text itself
     extra: dict[str, str | int | float | bool | None] = Field(default_factory=dict)
 
@@ -189,13 +188,10 @@ class MemoryStore(Protocol):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(
-        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
-    ) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine as `score`.
 
         Args:
-            questions: If false, those with `is_question` take no place among them.
             source: Search only the memories with this source, such as "preference".
         """
 

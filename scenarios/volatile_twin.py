@@ -10,7 +10,6 @@ from typing import Any, Self, cast
 import numpy as np
 
 from actors.chat.confirmation import LIMITS_LINK
-from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.learning import ChoiceLearner
 from actors.matching.job import build_matcher
@@ -49,7 +48,7 @@ from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
-from serving.jobs import build_parser
+from serving.jobs import build_answerer, build_parser
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
@@ -71,9 +70,7 @@ class VolatileMemoryStore:
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
-    async def search(
-        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
-    ) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
         """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`.
 
         If `questions` is false, memories that are questions are left out. With a `source`, so are those of any other.
@@ -81,7 +78,7 @@ class VolatileMemoryStore:
         if person not in self._rows:
             self._rows[person] = plan_rows(person, list(self._memories[person].values()))
         single, windows = self._rows[person]
-        rows = [row for row in (*single, *windows) if questions or not row.is_question]
+        rows = [*single, *windows]
         rows = [row for row in rows if source in (None, row.source)]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
 

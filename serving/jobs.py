@@ -3,13 +3,16 @@
 Nothing else knows both. `offline` is imported inside the branches that need it, so a server with an LLM never loads it.
 """
 
+from actors.chat.interface import AnswerGenerator
+from actors.chat.job import LlmAnswerer
 from actors.matching.job import LlmMatcher
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.job import LlmParser
-from parley.ports import ChatModel
+from parley.ports import ChatModel, Embedder
 from parley.profile.matching import OptionMatcher
+from parley.settings.groups import EVIDENCE_TOKENS
 
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
@@ -40,3 +43,14 @@ def parse_by_rules(request: ParseRequest) -> ParsedQuestion:
     from offline.questions.parser import parse_question
 
     return parse_question(request)
+
+
+def build_answerer(
+    model: ChatModel | None, embedder: Embedder, evidence_tokens: int = EVIDENCE_TOKENS
+) -> AnswerGenerator:
+    """Return what answers in a twin's chat. An LLM gets about `evidence_tokens` of evidence for each answer."""
+    if model:
+        return LlmAnswerer(model, evidence_tokens)
+    from offline.chat.generator import OfflineAnswerGenerator
+
+    return OfflineAnswerGenerator(embedder)

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, fields
 from typing import Any
 
-from actors.chat.job import build_answerer
 from actors.dependencies import TwinDependencies
 from actors.hosting.host import TwinHost
 from actors.hosting.remote import Invocation
@@ -19,6 +18,7 @@ from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.log import configure, current_scope
 from parley.text.caches import start_cache_sweeper
+from serving.jobs import build_answerer
 from serving.runtime.twin_hosts import build_twin_hosts
 
 _TRAFFIC_POLL_S = 0.5

@@ -36,7 +36,6 @@ from actors.profile.citations import (
 from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
-from actors.profile.sentence_types import is_question_sentence, keep_statements
 from parley.chat import Answer, PickList, Receipt
 from parley.commands import Command
 from parley.errors import LlmError, RetrievalError
@@ -214,7 +213,7 @@ class CommandRunner:
         """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
         if self.recorded.entries or self.command.is_bare_forget:
             return False
-        return bool(collect_stems(keep_statements(self._rest)))
+        return bool(collect_stems(self._rest))
 
     async def _load_sources(self) -> list[_Source]:
         """Load the owner's memories, and this message up to the command, split into sentences that may be forgotten.
@@ -290,19 +289,8 @@ class CommandRunner:
         return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
-        """List what is closest to the topic first, without questions, ended entries and what would not change."""
-        likeliest = []
-        for target in candidates:
-            if target.entry is None:
-                is_pointless = is_question_sentence(target.text)
-            else:
-                is_hidden = self.command.action == "keep_private" and target.entry.confidential
-                is_unused = self.command.action == "do_not_use" and target.entry.unused
-                is_pointless = is_hidden or is_unused or target.entry.superseded_at is not None
-            if not is_pointless:
-                likeliest.append(target)
-        likeliest = likeliest[:_MAX_COMPARED]
-
+        """List what is closest to the topic first, without what the command would not change."""
+        likeliest = [target for target in candidates if self._would_change(target.entry)][:_MAX_COMPARED]
         if not self.command.topic:
             return likeliest
         texts = [f"{target.text}. {target.entry.quote}" if target.entry else target.text for target in likeliest]
@@ -312,6 +300,14 @@ class CommandRunner:
             return likeliest
         ranked = sorted(zip(cosines, likeliest, strict=True), key=lambda pair: -pair[0])
         return [target for _, target in ranked]
+
+    def _would_change(self, entry: ProfileEntry | None) -> bool:
+        """Return whether the command would change an entry that still holds. It always would a sentence (None)."""
+        if entry is None:
+            return True
+        is_hidden = self.command.action == "keep_private" and entry.confidential
+        is_unused = self.command.action == "do_not_use" and entry.unused
+        return not (is_hidden or is_unused or entry.superseded_at)
 
     def _find_recent(self) -> set[str]:
         """Return the keys that "that" may mean: what was stated just now, or used in the last answer."""

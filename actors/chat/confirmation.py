@@ -1,6 +1,6 @@
 """Say exactly what a message changed in the profile, which limits still stand, and what it conflicts with.
 
-Code writes this text in both modes, so it is always true.
+Code writes this text, so it is always true.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -31,13 +31,8 @@ NOTHING_RECORDED = (
     "I changed nothing in your profile, but I keep the message for search. "
     f"If it should rule options out, {USE_THE_FORM}."
 )
-NOTHING_READ = (
-    "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”. "
-    f"To rule something out, {USE_THE_FORM}. To search, ask a question."
-)
 REST_NOT_RECORDED = f"I recorded nothing from the rest of your message. To rule something out, {USE_THE_FORM}."
 PART_NOT_READ = f"I could not read part of your message. If it should rule options out, {USE_THE_FORM}."
-NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
     "If it is about you, send just those sentences in a new message."
@@ -50,7 +45,6 @@ _VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
 MESSAGE_WAITS = f"Your message waits in the queue, unread. To rule something out now, {USE_THE_FORM}."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
-_KEPT_BACK = "To be safe, I tell nobody some of this. You can change that in your profile."
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."
 
 _COMPARED_PERIOD = timedelta(weeks=8)
@@ -88,17 +82,30 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield STILL_COUNTS
     if sayable := [entry for entry in recorded.entries if entry.audience == "group" and not entry.superseded_at]:
         yield describe_wordings(sayable)
-    if any(map(_is_kept_back, recorded.entries)):
-        yield _KEPT_BACK
+    yield from _describe_kept_back(recorded, fold.profile)
     if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
     if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
 
 
-def _is_kept_back(entry: ProfileEntry) -> bool:
-    """Return whether nobody hears an entry although the LLM found nothing private in it."""
-    return entry.origin == "llm" and entry.audience == "self" and not entry.private
+def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[str]:
+    """Yield sentences that name the new entries which nobody but the twin hears, and say why."""
+    by_cause: dict[str, list[ProfileEntry]] = {}
+    for entry in recorded.entries:
+        if entry.audience != "self" or entry.superseded_at:
+            continue
+        if entry.private:
+            cause = "it is private"
+        elif "read_with_evidence" in recorded.cautions:
+            cause = "I read it with an earlier answer of mine, which may hold private things"
+        else:
+            cause = "I am not sure that others may hear it"
+        by_cause.setdefault(cause, []).append(entry)
+
+    for cause, entries in by_cause.items():
+        what = "this" if len(entries) == len(recorded.entries) else f"“{describe_entries(entries, profile)}”"
+        yield f"I tell nobody {what}, because {cause}. You can change that in your profile."
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
@@ -123,14 +130,10 @@ def describe_failure(error: LlmError) -> str:
     return "The LLM could not answer this. Please try other words."
 
 
-def describe_confidential(
-    entries: Sequence[ProfileEntry],
-    fold: ProfileFold,
-    opening: str = "I'll keep this private",
-) -> str:
+def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
     """Name the entries that have become confidential, and say whether limits still count."""
     descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
-    text = f"{opening}: {'; '.join(descriptions)}."
+    text = f"I'll keep this private: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
     has_limit = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)

@@ -10,14 +10,15 @@ from pydantic import Field
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult, ToolTarget
-from parley.chat import AnswerKind, GroupQuestion, PageLink, PickList, Receipt
+from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList, Receipt
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
 from parley.records import Evidence, Value
 from parley.text.quotation import name_or_default
-from parley.text.style import StyleTally
+from parley.text.style import WritingStyle
 
 TextSink = Callable[[str], Awaitable[object]]
 """Receives provisional pieces of an answer while it is written."""
@@ -50,9 +51,6 @@ class ToolRunner(Protocol):
     async def list_targets(self, request: "AnswerRequest") -> Sequence[ToolTarget]:
         """Describe the projects and rooms that the sender's tools can name."""
 
-    async def read_record(self, room: str, request: "AnswerRequest") -> ToolResult | None:
-        """Return a room's record, or None if the sender cannot have it from this twin."""
-
     async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
         """Run a tool, and return the request with what it found."""
 
@@ -74,7 +72,8 @@ class AnswerRequest:
         style: How the person writes.
         command_text: The only text that may give a command: what the owner typed, without pasted text.
             It is empty for a guest.
-        recorded: The entries that were extracted from this message. An LLM answers before that.
+        recorded: What the message has changed in the profile so far.
+        record: Records the message before its answer instead of after it, and returns the request as it then is.
         can_undo: The previous message made the twin forget something.
         tools: None if no tool may be used.
         targets: The projects and rooms that they can name.
@@ -90,9 +89,10 @@ class AnswerRequest:
     entry_ranks: Mapping[str, int] = field(default_factory=dict[str, int])
     nearest: Sequence[str] = ()
     history: Sequence[ChatMessage] = ()
-    style: StyleTally = field(default_factory=StyleTally)
+    style: WritingStyle = field(default_factory=WritingStyle)
     command_text: str = ""
-    recorded: Sequence[ProfileEntry] = ()
+    recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
+    record: Callable[[], Awaitable["AnswerRequest"]] | None = None
     can_undo: bool = False
     tools: ToolRunner | None = None
     targets: Sequence[ToolTarget] = ()
@@ -137,7 +137,7 @@ class Reply(Value):
         evidence: Exactly what the answer used.
         read: See `Answer`, also for `quoted_rooms`, `pick_list` and `group_question`.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
-        may_state_more: Without an LLM, its question was only searched or is not plain, so it may hold a limit.
+        leaves_unread: Some of it was understood neither as a statement nor as a request, so it may hold a limit.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         stands_alone: It says that the message makes sense without the twin's earlier answers.
         command: What the owner asks for, if `kind` is `command`.
@@ -151,7 +151,7 @@ class Reply(Value):
     read: tuple[str, ...] = ()
     quoted_rooms: dict[str, int] = Field(default_factory=dict)
     is_statement: bool = False
-    may_state_more: bool = False
+    leaves_unread: bool = False
     states_nothing: bool = False
     stands_alone: bool = False
     command: Command | None = None
@@ -188,7 +188,7 @@ class Selection:
 
 
 class AnswerGenerator(Protocol):
-    """Answers chat messages and interprets commands, with an LLM or offline."""
+    """Answers chat messages and interprets commands."""
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Answer a message, or recognise it as a command. The text also goes to `sink` as it is written."""
@@ -197,6 +197,15 @@ class AnswerGenerator(Protocol):
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
         """Choose what a command applies to among `candidates`, which come likeliest first. Raises LlmError."""
+
+    async def search(self, request: AnswerRequest) -> Reply:
+        """Quote what was retrieved for the words of a search, which are the request's message."""
+
+    async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
+        """Return a finished answer as its reader gets it, and send `sink` any text that this adds.
+
+        `last_words` show the language of the conversation. They are empty after a button.
+        """
 
 
 async def discard_text(_: str) -> None:

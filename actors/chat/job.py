@@ -8,7 +8,6 @@ from functools import partial
 
 from actors.chat.confirmation import describe_failure
 from actors.chat.interface import (
-    AnswerGenerator,
     AnswerRequest,
     ChatPassage,
     CommandTarget,
@@ -18,65 +17,68 @@ from actors.chat.interface import (
     discard_text,
 )
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm, tell_outcome
-from offline.chat.commands import match_targets
-from offline.chat.generator import OfflineAnswerGenerator
-from parley.chat import Receipt
-from parley.commands import Command, find_named_secret
+from actors.chat.toolbox import quote_found
+from parley.chat import Answer, Receipt
+from parley.commands import Command
 from parley.errors import LlmError
 from parley.llm.answers import retry_without_passages
 from parley.llm.job import Job
-from parley.ports import ChatModel, Embedder
+from parley.ports import ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
-from parley.settings.groups import EVIDENCE_TOKENS
 
 log = logging.getLogger(__name__)
 
 NOT_CARRIED_OUT = "If you asked me to forget something or to change how it is used or shared, I have not done that."
-
-
-def build_answerer(
-    model: ChatModel | None, embedder: Embedder, evidence_tokens: int = EVIDENCE_TOKENS
-) -> AnswerGenerator:
-    """Return a generator that uses the model, if there is one. If that fails, its reply says so."""
-    offline = OfflineAnswerGenerator(embedder)
-    return _LlmAnswerer(model, evidence_tokens, offline) if model else offline
+_MAX_QUOTED_ON_FAILURE = 3
 
 
 @dataclass(frozen=True)
-class _LlmAnswerer:
-    """An `AnswerGenerator` that uses the LLM, and falls back on offline search when that fails."""
+class LlmAnswerer:
+    """The `AnswerGenerator` of a twin with an LLM."""
 
     model: ChatModel
     evidence_tokens: int
-    offline: OfflineAnswerGenerator
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        """Stream the LLM's answer. If it fails, the receipts say so, and have offline search results."""
+        """Stream the LLM's answer. If it fails, the receipts say so, and quote the best texts that were retrieved."""
         try:
             return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = describe_failure(error)
 
-        if request.command_text and not find_named_secret(request.command_text):
+        if request.command_text:
             notice += f" {NOT_CARRIED_OUT}"
-        found = await self.offline.search(request) or Reply(kind="search")
+        found = quote_found(request, _MAX_QUOTED_ON_FAILURE)
         receipts = [Receipt(kind="failure", text=notice)]
-        if found.text:
+        if found.evidence:
             receipts.append(Receipt(kind="result", text=found.text))
         return found.replace(kind="unanswered", text="", receipts=receipts)
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        """Have the LLM choose a command's targets. If it fails, only "keep private" falls back on matching words."""
+        """Have the LLM choose a command's targets. Raises LlmError."""
+        return await SELECT_TARGETS.run(self.model, request, command, candidates)
+
+    async def search(self, request: AnswerRequest) -> Reply:
+        """Quote the best results of a search. The LLM is not asked."""
+        return quote_found(request)
+
+    async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
+        """Have the LLM say what the receipts say, if it has not replied yet. If it fails, they stand alone."""
+        has_failed = any(receipt.kind == "failure" for receipt in answer.receipts)
+        if answer.text or has_failed or not last_words or answer.kind not in ("command", "unknown"):
+            return answer
+
         try:
-            return await SELECT_TARGETS.run(self.model, request, command, candidates)
-        except LlmError:
-            if command.action != "keep_private":
-                raise
-            return match_targets(command, candidates)  # Secrecy only adds caution, so it need not wait.
+            text = await TELL_OUTCOME.run(self.model, last_words, answer.receipts)
+        except LlmError as error:
+            log.warning("the LLM did not tell the outcome of a chat message", extra={"code": error.code})
+            return answer
+        await sink(text)
+        return answer.replace(text=text)
 
 
 async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:

@@ -171,6 +171,7 @@ def _present_advice(introduction: "_CheckedOutput", advised: AnswerRequest) -> R
     return Reply(
         kind="profile",
         text=introduction.sent,
+        is_statement="statement" in introduction.tags,
         stands_alone="standalone" in introduction.tags,
         receipts=(Receipt(kind="result", text=advice.text),),
         evidence=advice.evidence,
@@ -275,6 +276,9 @@ class _CheckedOutput:
         Raises ValueError if the output has no words, and no tag that may stand alone.
         """
         await self._emit(self._buffer)
+        if "tools" in self.tags:  # Tags that follow the calls count too.
+            for marker in _MARKER.finditer(self.raw.rpartition("}")[2]):
+                self._take_marker(marker)
 
         request = self._request
         needs_no_words = {

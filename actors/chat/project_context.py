@@ -8,7 +8,6 @@ from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies
 from actors.profile.citations import PROJECT
 from actors.profile.disclosure import DisclosurePolicy
 from graph.ontology import Relation
-from ingestion.parsers.blocks import BlockKind, split_blocks
 from memory.retrieval.keyword_index import extract_terms
 from parley.context import ContextCitation
 from parley.errors import RequestError, RetrievalError, SyncError
@@ -28,7 +27,6 @@ from parley.text.sentences import split_sentences
 _MAX_MESSAGES = 8
 _MAX_POSTS = 20
 _MAX_POST_CHARS = 700
-_MIN_MESSAGE_TERMS = 2
 _SMALL_PROJECT_TEXTS = 8
 """Up to this many texts are all returned. Their relevance is judged later, by meaning."""
 
@@ -95,7 +93,12 @@ class SharedContext:
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
         """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
         found = await self._load(project, {id.partition(":")[0] for id in ids})
-        return {post.id: post.text for text in found for post in _split_posts(text.stored)}
+        posts: dict[str, str] = {}
+        for text in found:
+            # Up to 0.4.0, paragraphs were numbered otherwise, so such an ID stands for its whole text.
+            posts |= {id: text.stored.event.text for id in ids if id.startswith(str(text.stored.id))}
+            posts |= {post.id: post.text for post in _split_posts(text.stored)}
+        return posts
 
     async def load_texts(self, project: str, ids: Collection[str]) -> list[Evidence]:
         """Return the texts with these journal IDs, without what was withdrawn, replaced or withheld."""
@@ -223,26 +226,19 @@ async def _load_name(people: PeopleLookup, uid: str) -> str:
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:
-    """Yield a project text's paragraphs as sources to quote, except those with credentials.
-
-    A message with fewer than two keywords yields none: a bare "No" would seem to answer whatever is asked next.
-    """
-    if isinstance(text.event, MessagePosted) and len(extract_terms(text.event.text)) < _MIN_MESSAGE_TERMS:
-        return
+    """Yield a project text's paragraphs as sources to quote, except those with credentials."""
     for at, paragraph in enumerate(_split_paragraphs(text.event.text)):
         if not has_credentials(paragraph):
-            yield Source(id=f"{text.id}:{at}", text=paragraph)
+            yield Source(id=f"{text.id}:p{at}", text=paragraph)
 
 
 def _split_paragraphs(text: str) -> Iterator[str]:
-    """Yield the paragraphs and list items, and a long one sentence by sentence."""
-    for block in split_blocks(text):
-        if block.kind in (BlockKind.HEADING, BlockKind.QUOTE, BlockKind.CODE):
-            continue
-        spans = [(block.start, block.end)]
-        if block.end - block.start > _MAX_POST_CHARS:
-            spans = split_sentences(text, block.start, block.end)
-        yield from (text[start:end] for start, end in spans)
+    """Yield the paragraphs, and a long one sentence by sentence."""
+    for paragraph in text.split("\n\n"):
+        if len(paragraph) > _MAX_POST_CHARS:
+            yield from (paragraph[start:end] for start, end in split_sentences(paragraph, 0, len(paragraph)))
+        elif paragraph.strip():
+            yield paragraph.strip()
 
 
 def _read_passage(passage: PassageShared) -> str:

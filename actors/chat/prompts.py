@@ -12,6 +12,7 @@ them. If the evidence does not hold the answer, say in one sentence that you don
 Write one to three plain sentences in the language of the message, or up to five for a portrait or a history. \
 Answer every part of \
 a question, read a follow-up in the light of the conversation, and give days with their dates.
+Take your tone, but not your language, from what is by "you" in the evidence.
 Several items may be a Markdown list.
 Cite each item that you use by its id in square brackets, like [1] or [2, 5].
 The application has added receipts to some of your earlier answers. Never write any, and do not take your language \
@@ -85,7 +86,8 @@ _OWNER_TOOL_USES = """\
 - how their tastes, views or life have changed: what has ended is mostly not shown
 - who somebody is to them, or their history with a person or thing, even if the evidence lacks that name
 - a recommendation, whenever they ask what to choose, plan or do. Call it alone, and last: they get its checked \
-options directly. Only for this tool, write one short sentence before the tag, which introduces them but names none
+options directly. Only for this tool, write one short sentence before the tag, which introduces them but names none. \
+As no other reply follows, put [statement] and [standalone] after that sentence, where they apply
 - a question for a group, when they want to propose something to others or ask them
 - a comment for an open room, when they want the others there to know something, such as a changed view"""
 

@@ -380,8 +380,7 @@ class Retrieval:
             found.surrounding += map(found.register, rest)
         elif request.wide:
             nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
-            questions = filter(request.allows, namespace.search_questions(request.text))
-            found.surrounding += map(found.register, (*nearby, *questions))
+            found.surrounding += map(found.register, nearby)
 
     async def _find_entities(self, question: str) -> list[str]:
         """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""

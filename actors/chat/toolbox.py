@@ -5,8 +5,9 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 
+from actors.chat.availability import describe_availability
 from actors.chat.decisions import FoundDecision
-from actors.chat.interface import AnswerRequest, TextSink
+from actors.chat.interface import AnswerRequest, Reply, TextSink
 from actors.chat.portrait import describe_name, list_category, list_changes
 from actors.chat.workspace import (
     GUEST_TOOLS,
@@ -27,11 +28,8 @@ from actors.chat.workspace import (
     join_results,
 )
 from actors.dependencies import NoWorkspace, TwinDependencies
-from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, introduce_author
 from graph.ontology import PREFERENCE_RELATIONS, Relation, twin
-from offline.chat.availability import describe_availability
-from offline.chat.generator import DONT_KNOW, search_everything
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
 from parley.identity import person_group
@@ -42,6 +40,9 @@ from parley.profile.lines import describe_entry
 from parley.records import Evidence
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
+
+DONT_KNOW = "I don't know: I found nothing about that."
+SEARCH_LABEL = "Search results, which may not answer this:"
 
 _MAX_OPTIONS = 24
 _MAX_QUOTE_CHARS = 120
@@ -87,14 +88,6 @@ class Toolbox:
                 return await workspace.list_targets(request.asker)
         return ()
 
-    async def read_record(self, room: str, request: AnswerRequest) -> ToolResult | None:
-        """Return a room's record as the owner may read it. None for a guest, or if it cannot be read."""
-        if request.is_owner:
-            with suppress(RequestError, RetrievalError):
-                workspace = await self.dependencies.open_workspace()
-                return (await workspace.report_room(request.asker, room)).result
-        return None
-
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
         await self.announce(_STEPS.get(type(tool), _DEFAULT_STEP))
@@ -119,13 +112,9 @@ class Toolbox:
         await self.announce(_STEPS.get(type(tool), _DEFAULT_STEP))
         if not isinstance(tool, SearchMemory):
             return join_results("profile", await self._read_or_explain(tool, request))
-        if tool.period or tool.person:
-            return _list_texts(await self.search(tool))
 
-        similarity = SimilarityService(self.dependencies.embedder)
-        reply = await search_everything(tool.query, await self.search(tool), similarity)
-        if reply is None:
-            return Answer(text=DONT_KNOW, kind="unknown")
+        found = await self.search(tool)
+        reply = quote_found(found) if tool.period or tool.person else await self.dependencies.answerer.search(found)
         return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
 
     async def _add_texts(self, name: str, request: AnswerRequest) -> AnswerRequest:
@@ -232,11 +221,16 @@ class Toolbox:
         return results
 
 
-def _list_texts(found: AnswerRequest) -> Answer:
-    """Quote the best texts of a period or a person, except those with an outdated view."""
-    texts = [passage.evidence for passage in found.passages if not passage.superseded][:_MAX_MATCHES]
-    results = [ToolResult(f"{introduce_author(text)}: {quote_text(text.quote)}", (text,)) for text in texts]
-    return join_results("search", results) if results else Answer(text=DONT_KNOW, kind="unknown")
+def quote_found(found: AnswerRequest, limit: int = _MAX_MATCHES) -> Reply:
+    """Quote the best decision that was retrieved and up to `limit` texts, except those with an outdated view."""
+    results = [match.cite(found.message, found.zone) for match in found.decisions[:1]]
+    texts = [passage.evidence for passage in found.passages if not passage.superseded]
+    results += [ToolResult(f"{introduce_author(text)}: {quote_text(text.quote)}", (text,)) for text in texts[:limit]]
+    if not results:
+        return Reply(kind="unknown", text=DONT_KNOW)
+
+    joined = join_results("search", [ToolResult(SEARCH_LABEL), *results])
+    return Reply(kind="search", text=joined.text, evidence=joined.evidence, links=joined.links)
 
 
 def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:

@@ -50,7 +50,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         nearest=found.nearest,
         history=view.build_history(found.turns),
-        style=fold.writing.count_style(),
+        style=fold.writing.measure(),
     )
 
 

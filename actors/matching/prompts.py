@@ -51,7 +51,7 @@ Write one judgement for each option:
 - reason: one sentence of at most 20 words, addressed to the person as "you", in the language of the question. Name \
 what decides it, without evidence numbers. Invent nothing about them, and say so if you are guessing.
 - supporting, opposing: the evidence that speaks for and against a high rating, at most three numbers each. If an \
-entry and a passage say the same, cite the entry.
+entry and a passage say the same, cite the entry. A passage that merely asks about something is no opinion on it.
 - basis: "stated" if they said or rated this very thing, "inferred" if other evidence about them points one way, \
 otherwise "unknown".
 - rating: the rating that you expect from them, with one decimal, from 0 (firmly against) through 2.5 (as likely for \

@@ -33,18 +33,23 @@ class ChatContext:
         its statements are then kept back. So a doubt loses no limit, and gives nothing away.
         """
         shown = [turn for turn in self._turns if not (stands_alone and _cites_evidence(turn))]
-        source = self._add_turns(message, shown).replace(states_nothing=not self.may_state_something(message))
+        source = self._add_turns(message, shown)
         extraction = await extractor.extract([source], self._author, known)
         if not any(map(_cites_evidence, shown)):
             return extraction
 
-        kept_back = [found.replace(statement=found.statement.keep_back()) for found in extraction.statements]
-        return extraction.replace(statements=kept_back)
+        # Only an LLM's wording can repeat an answer. Code words an entry from its value.
+        kept_back = [
+            found.replace(statement=found.statement.keep_back()) if found.statement.origin == "llm" else found
+            for found in extraction.statements
+        ]
+        if kept_back == list(extraction.statements):
+            return extraction
+        return extraction.replace(statements=kept_back, cautions=extraction.cautions | {"read_with_evidence"})
 
-    def may_state_something(self, message: SourceText) -> bool:
-        """Return whether a message is worth extracting. After a question, even a bare "yes" can state a limit."""
-        question = self._add_turns(message, self._turns).question
-        return not message.states_nothing or has_question_mark(remove_quotations(question))
+    def follows_question(self, message: SourceText) -> bool:
+        """Return whether the twin has just asked something, so that even a bare "yes" can state a limit."""
+        return has_question_mark(remove_quotations(self._add_turns(message, self._turns).question))
 
     def _add_turns(self, message: SourceText, shown: Sequence[ChatTurn]) -> SourceText:
         """Give a message these turns as its context, and as its question the answer directly before it, if shown."""

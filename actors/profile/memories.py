@@ -14,8 +14,7 @@ from parley.journal import StoredEvent, select_events
 from parley.ports import NewMemory
 from parley.profile.sources import COMMENT, CONVERSATION
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
-from parley.text.quotation import split_by_author, split_quotable
-from parley.text.sentences import QUESTION_MARKS
+from parley.text.quotation import split_by_author
 
 CHAT_RETENTION = timedelta(days=90)
 """Chat memories expire this long after they were journaled, whatever date they carry."""
@@ -166,7 +165,6 @@ def _project_message(stored: StoredEvent, message: MessageSent) -> Iterator[NewM
             domain="chat",
             session_id=message.session_id,
             turn=message.turn,
-            is_question=all(sentence.endswith(QUESTION_MARKS) for sentence in split_quotable(text)),
             expiration_date=expiry,
             extra=_omit_none(
                 part=part if message.pasted else None,

@@ -11,7 +11,6 @@ from typing import Literal
 
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
-from actors.profile.sentence_types import keep_statements
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
 from parley.iterables import interleave
@@ -98,10 +97,18 @@ async def retrieve_passages(
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else ""
             evidence = cite_memory(memory).replace(quote=quote)
+            if _may_be_the_groups(memory):
+                evidence = evidence.replace(whose="unknown")
             quoting = _add_quotations(quote, memory, quotations)
             passages.append(Passage(evidence=evidence, question=question, updates=updates, with_quotations=quoting))
             size += len(quoting or quote) + len(question)
     return tuple(passages)
+
+
+def _may_be_the_groups(memory: Memory) -> bool:
+    """Return whether a text is from a shared page and has no first person, as minutes and plans have none."""
+    is_shared_page = memory.metadata.get("project") and "chunk" in memory.metadata
+    return bool(is_shared_page) and FIRST_PERSON.search(memory.text) is None
 
 
 def _find_quotations(own: Sequence[Memory], namespace: Namespace, visible: "_VisibleText") -> dict[_Part, str]:
@@ -178,13 +185,11 @@ class _VisibleText:
         return is_text and not data.get("calendar") and data["journal_id"] not in self._excluded
 
     def _may_use_turn(self, memory: Memory) -> bool:
-        """Return whether a chat message states something, and is not withheld from this use.
+        """Return whether a chat message is not withheld from this use.
 
         In a room, a message counts whole or not at all. Its extraction or a later message can withhold it.
         """
         data = memory.metadata
-        if not keep_statements(memory.text):
-            return False  # Asking about an option is no opinion on it.
         if self._use == "advice":
             return True
         if data["journal_id"] in self._withheld_turns or _repeats(memory.text, self._hidden):
@@ -206,14 +211,12 @@ class _VisibleText:
     def is_own(self, memory: Memory) -> bool:
         """Return whether a memory is the person's own text, and may be read.
 
-        A shared page without a first person, such as minutes or a plan, belongs to the group. A passage in which others
-        may speak too is left to the LLM that rates, but the value summary cites single sentences and so omits it.
+        A passage in which others may speak too is left to the LLM that rates, but the value summary cites single
+        sentences and so omits it.
         """
         data = memory.metadata
         is_mixed = data.get("whose") == "unknown" and data.get("deferred") and self._use != "value_summary"
-        if not (data.get("whose") == "own" or is_mixed) or not self.is_searchable(memory):
-            return False
-        return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
+        return bool(data.get("whose") == "own" or is_mixed) and self.is_searchable(memory)
 
     def read(self, memory: Memory) -> str:
         """Return a memory's text without hidden paragraphs and withdrawn sentences."""

@@ -24,7 +24,6 @@ from typing import Any
 import numpy as np
 from pydantic_core import to_json
 
-from actors.chat.job import build_answerer
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
@@ -48,6 +47,7 @@ from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
 from parley.records import Fact
+from serving.jobs import build_answerer
 
 _TYPICAL_MEMORIES = 100
 _TYPICAL_ASKERS = 20

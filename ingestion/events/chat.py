@@ -6,9 +6,8 @@ from pydantic import AwareDatetime
 
 from ingestion.events.chunking import find_provenance
 from ingestion.events.upload import build_event
-from ingestion.extraction.privacy import is_amendment, is_private, opens_with_secrecy_request
+from ingestion.extraction.privacy import is_amendment, is_private
 from parley.chat import ButtonCall
-from parley.commands import find_named_secret
 from parley.events.chat import MessageSent
 from parley.identity import make_chat_key
 from parley.journal import NewEvent
@@ -57,7 +56,6 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         pasted = find_provenance(source, turn.person, turn.said_at.date()).others
 
     uses_patterns = is_owner and not turn.has_llm
-    asks_secrecy = uses_patterns and opens_with_secrecy_request(turn.content)
     event = MessageSent(
         project=turn.project,
         session_id=turn.session_id,
@@ -70,7 +68,6 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         pasted=tuple(pasted or ()),
         needs_extraction=is_owner and not turn.tool,
         private=is_private(turn.content),
-        requests_secrecy=asks_secrecy and not find_named_secret(turn.content),
         is_amendment=uses_patterns and is_amendment(turn.content),
         is_edit=turn.is_edit,
         is_follow_up=turn.is_follow_up,

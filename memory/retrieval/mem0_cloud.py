@@ -77,13 +77,10 @@ class Mem0Cloud:
                     raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
         return ids
 
-    async def search(
-        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
-    ) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
         """Return the most similar memories, best first.
 
-        Expired memories are left out, and so are earlier questions unless `questions` is true. With a `source`, so are
-        the memories of any other.
+        Expired memories are left out. With a `source`, so are those of other sources.
 
         Expiry follows our clock, not the platform's. If it or a filter removes results, a larger search follows.
         """
@@ -97,7 +94,6 @@ class Mem0Cloud:
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
             )
             found = [memory for memory in _parse_memories(response["results"]) if not is_expired(memory, now)]
-            found = [memory for memory in found if questions or not memory.metadata["is_question"]]
             found = [memory for memory in found if source in (None, memory.metadata["source"])]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break

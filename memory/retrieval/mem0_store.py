@@ -2,7 +2,7 @@
 
 Texts are stored verbatim (`infer=False`), so replaying the journal gives the same memories. Their metadata holds:
 
-    domain, source, importance, session_id, turn, whose, speaker, journal_id, transaction_id, is_question
+    domain, source, importance, session_id, turn, whose, speaker, journal_id, transaction_id
                         As in `NewMemory`.
     created_at          ISO time. `created_epoch` is the same in seconds, for filters.
     expiration_date     ISO date, absent if it never expires. `expires_epoch` is the end of that UTC day.
@@ -141,16 +141,13 @@ class Mem0Store:
 
         await self._run(add)
 
-    async def search(
-        self, person: str, query: str, *, limit: int = 60, questions: bool = True, source: str | None = None
-    ) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
         A window counts once toward `limit`, and its messages share its score.
 
         Args:
-            questions: If false, those with `is_question` take no place among them.
             source: Search only the memories with this source, such as "preference".
         """
         query = query.strip()
@@ -168,7 +165,7 @@ class Mem0Store:
             )
             return response["results"]
 
-        wanted: _Row = {"user_id": person} if questions else {"user_id": person, "is_question": False}
+        wanted: _Row = {"user_id": person}
         if source:
             wanted["source"] = source
 

@@ -131,8 +131,6 @@ class _Signals(NamedTuple):
 class Namespace:
     """An index of one person's memories by ID, keyword, time, person, chat session and place in a file.
 
-    Earlier questions resemble a new one more than its answer does, so they are indexed apart.
-
     Attributes:
         known: All memories by ID.
     """
@@ -142,8 +140,6 @@ class Namespace:
         self._memory_store = memory_store
         self.known: dict[str, Memory] = {}
         self._index = KeywordIndex()
-        self._question_index = KeywordIndex()
-        self._questions: dict[str, Memory] = {}
         self._files: defaultdict[str, dict[str, int]] = defaultdict(dict)  # the start of each passage, by ID
         self._places: dict[str, list[tuple[int, str]]] = {}  # the same in order, for the files that were walked
         self._sessions: defaultdict[Session, dict[str, Memory]] = defaultdict(dict)
@@ -156,12 +152,8 @@ class Namespace:
         self._remove(memory.id)
         self.known[memory.id] = memory
 
-        if memory.metadata.get("is_question"):
-            self._questions[memory.id] = memory
-            self._question_index.add(memory.id, memory.text)
-        else:
-            self._index.add(memory.id, f"{read_title(memory)}\n{memory.text}")
-            self._catalogue.add(memory)
+        self._index.add(memory.id, f"{read_title(memory)}\n{memory.text}")
+        self._catalogue.add(memory)
 
         if _is_passage(memory):
             self._files[memory.metadata["sha256"]][memory.id] = memory.metadata["start"]
@@ -181,11 +173,8 @@ class Namespace:
         if (memory := self.known.pop(id, None)) is None:
             return
 
-        if self._questions.pop(id, None):
-            self._question_index.remove(id)
-        else:
-            self._catalogue.remove(self._index.numbers[id], memory)
-            self._index.remove(id)
+        self._catalogue.remove(self._index.numbers[id], memory)
+        self._index.remove(id)
 
         if _is_passage(memory):
             del self._files[memory.metadata["sha256"]][id]
@@ -218,12 +207,6 @@ class Namespace:
             elif message.metadata["journal_id"] != reply.metadata["journal_id"]:
                 previous = None
         return None
-
-    def search_questions(self, words: str) -> list[Memory]:
-        """Return the 60 earlier questions that best match the words, or all if there are no more."""
-        if len(self._questions) <= _MAX_CANDIDATES:
-            return list(self._questions.values())
-        return [self.known[id] for id in self._question_index.search(words, limit=_MAX_CANDIDATES)]
 
     def find_surrounding(self, hits: Sequence[Memory]) -> Iterator[Memory]:
         """Yield the other passages of the hits' files, nearest to a hit first (parent-document retrieval).
@@ -336,7 +319,7 @@ class Namespace:
         if not search.text.strip():
             return []
         question = to_first_person(search.text, search.names)
-        return await self._memory_store.search(self._person, question, limit=limit, questions=False)
+        return await self._memory_store.search(self._person, question, limit=limit)
 
     def _restrict(self, search: MemoryQuery) -> MemoryQuery:
         """Return a query whose access filter also requires its period and its person, if it has any."""

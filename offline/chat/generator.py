@@ -1,30 +1,29 @@
 """Answer offline with a command, a ranking, a lookup, search results, or what the chat can do."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from actors.chat.confirmation import PROFILE_LINK
+from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
+from actors.chat.toolbox import DONT_KNOW
 from actors.chat.workspace import ListWaiting, Recommend, join_results
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
-from actors.profile.sentence_types import keep_statements
-from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
 from offline.chat.availability import search_calendar
 from offline.chat.choices import find_options
 from offline.chat.commands import match_targets, read_command
-from offline.chat.decisions import AS_OF_FORM, asks_for_decision, look_up_decisions, search_with_decisions
-from offline.chat.greetings import offer_help, strip_greeting
-from offline.chat.lookup import ProfileLookup, has_form, simplify_question
-from offline.chat.passages import SEARCH_LABEL
-from parley.chat import PageLink
+from offline.chat.decisions import CLOSE, NEAR, search_decisions
+from offline.chat.lookup import ProfileLookup, find_decision_topic, has_form, simplify_question
+from offline.chat.passages import search_passages
+from offline.text.sentence_types import keep_statements
+from parley.chat import Answer, PageLink
 from parley.commands import Command
 from parley.ports import Embedder, Tool
 from parley.text.quotation import split_quotable
-from parley.text.words import collect_stems
+from parley.text.words import collect_stems, split_words
 
-DONT_KNOW = "I don't know: I found nothing about that."
 _USE_THE_PAGE = (
     "For advice, ask “Thai or pizza?” or press “Recommend”. For how I voted, press “Explain a result”. "
     "To open a room, vote or change your profile, use the page."
@@ -34,13 +33,19 @@ ABILITIES = (
     "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "
     f"“What did we decide?” or “What is waiting?”, and only search for the rest. {_USE_THE_PAGE}"
 )
+NOTHING_READ = (
+    "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”. "
+    f"To rule something out, {USE_THE_FORM}. To search, ask a question."
+)
 
+_GREETING = re.compile(
+    r"^\s*(?:hi+|h[ae]llo+|hey+|good (?:morning|evening)|thanks|thank you)\b(?: there)?\W*", re.IGNORECASE
+)
 _PAGES = (
     PageLink(label="Our projects", fragment="#/projects"),
     PROFILE_LINK,
     PageLink(label="Your inbox", fragment="#/inbox"),
 )
-_NOT_DECIDED = "I found nothing on that in the decision log."
 _MAY_LACK_LIMITS = "I did not understand all that you wrote, so a limit may be missing."
 _WAITING_FORMS = ("what is waiting", "what is waiting for me")
 _LIMIT_FORMS = ("portrait", "allergies", "food_limits", "limits", "food")  # which an unread sentence might answer
@@ -60,13 +65,16 @@ class OfflineAnswerGenerator:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Return a command, a lookup or search results. Any text goes to `sink` in one piece."""
+        if request.record:  # Only its entries show whether a message is a statement.
+            request = await request.record()
+
         command = read_command(request.command_text)
         if command and not _opens_statement(command, request):
-            return Reply(kind="command", command=command)
+            return Reply(kind="command", command=command, leaves_unread=_says_more_than(command, request))
+
         reply = await self._compose_reply(request)
         if reply.kind == "unknown" and not request.is_owner:
             reply = Reply(kind="unknown", text=request.not_shared)
-        reply = await _add_record(reply, request)
         if reply.text:
             await sink(reply.text)
         return reply
@@ -77,83 +85,94 @@ class OfflineAnswerGenerator:
         """Choose what a command applies to by its words."""
         return match_targets(command, candidates)
 
-    async def search(self, request: AnswerRequest) -> Reply | None:
-        """Return the entries that the message plainly asks for, or else what resembles it, if anything."""
-        query = to_first_person(request.message.strip()[:_MAX_QUESTION_CHARS], [request.profile.name])
-        entries = ProfileLookup(request).answer(query)
-        if entries and entries.evidence:
-            return entries.replace(text=f"{SEARCH_LABEL}\n{entries.text}")
-        return await search_everything(query, request, self._similarity)
+    async def search(self, request: AnswerRequest) -> Reply:
+        """Quote the decisions, appointments and sentences that are close to the words of a search."""
+        found = await _search_everything(request.message, request, self._similarity)
+        return found or Reply(kind="unknown", text=DONT_KNOW)
+
+    async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
+        """Make the receipts part of the reply, since code has written both."""
+        text = answer.text
+        for receipt in answer.receipts:
+            part = _choose_separator(text) + receipt.text.replace(NOTHING_RECORDED, NOTHING_READ)
+            await sink(part)
+            text += part
+        return answer.replace(text=text, receipts=())
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
         """Reply to a message that is no command: with help, a ranking, a lookup or search results.
 
         The reply to a mere statement has no text.
         """
-        if text := offer_help(request):
-            return Reply(kind="profile", text=text)
+        message = _GREETING.sub("", request.message).strip()
+        if not split_words(message):
+            return Reply(kind="profile", text=ABILITIES) if request.is_owner else Reply(kind="unknown")
 
-        message = strip_greeting(request.message)
         asked, question = _read_question(message, request.profile.name)
         is_statement = request.is_owner and bool(keep_statements(message))
+        unread = _list_unread(request)
 
-        reply = await _rank_options(asked or message, request) or await self._look_up(question, request)
-        if reply:
-            is_plain = asks_for_decision(question) or _is_plain(asked or message)
-            reply = reply.replace(may_state_more=not is_plain)
+        if reply := await _rank_options(asked or message, request) or await self._look_up(question, request):
+            is_handled = find_decision_topic(question) is not None or _is_plain(asked or message)
             is_statement = is_statement and bool(asked)
-        elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded):
-            return Reply(kind="recorded", is_statement=is_statement)
+        elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded.entries):
+            return Reply(kind="recorded", is_statement=is_statement, leaves_unread=bool(unread))
         else:
-            found = await self._search(question, request)
-            is_handled = has_form(question, *_LIMIT_FORMS) or (
-                has_form(question, "taste", "likes") and _is_plain(asked)
-            )
-            reply = found.replace(may_state_more=not is_handled)
+            reply = await self._search(question, request)
+            is_plain_taste = has_form(question, "taste", "likes") and _is_plain(asked)
+            is_handled = is_plain_taste or has_form(question, *_LIMIT_FORMS)
 
         if request.profile.has_unread and has_form(question, *_LIMIT_FORMS):
             reply = reply.replace(text=f"{reply.text}\n{_MAY_LACK_LIMITS}", links=(*reply.links, PROFILE_LINK))
-        return reply.replace(is_statement=is_statement)
+        has_unread_statement = is_statement and any(map(keep_statements, unread))
+        leaves_unread = has_unread_statement or (bool(unread) and not is_handled)
+        return reply.replace(is_statement=is_statement, leaves_unread=leaves_unread)
+
+    async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
+        """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
+        if simplify_question(question) in _WAITING_FORMS:
+            return await _run_tool(ListWaiting(), request)
+        if (topic := find_decision_topic(question)) is not None:
+            return await search_decisions(topic, request, self._similarity, NEAR)
+        return ProfileLookup(request).answer(question)
 
     async def _search(self, question: str, request: AnswerRequest) -> Reply:
         """Reply with search results, or admit that there are none.
 
         The owner is told that the twin only searched: a request must not seem to have been carried out.
         """
-        reply = await search_everything(question, request, self._similarity)
+        reply = await _search_everything(question, request, self._similarity)
         if reply is None:
             return _admit_no_result(question, request)
         return reply.replace(text=f"{reply.text}\n{ONLY_SEARCHED}") if request.is_owner else reply
 
-    async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
-        """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
-        if simplify_question(question) in _WAITING_FORMS and (reply := await _run_tool(ListWaiting(), request)):
-            return reply
-        if reply := await look_up_decisions(question, request, self._similarity):
-            return reply
 
-        reply = ProfileLookup(request).answer(question)
-        if reply is None or reply.kind != "profile":
-            return reply
-        text = apply_style(reply.text, reply.evidence, request.profile, request.style, opening=not request.history)
-        return reply.replace(text=text)
+def _list_unread(request: AnswerRequest) -> list[str]:
+    """List the sentences of the message that gave no entry, or not for all that they say. A greeting is none."""
+    sentences = (_GREETING.sub("", request.message[start:end]) for start, end in request.recorded.unread)
+    return list(filter(None, sentences))
 
 
-async def _add_record(reply: Reply, request: AnswerRequest) -> Reply:
-    """Return a reply with the record of the first standing decision that it cites, since that says why."""
-    standing = {found.decision.id: found.decision for found in request.decisions}
-    decision = next((standing[cited.id] for cited in reply.evidence if cited.id in standing), None)
-    if not (decision and request.tools):
-        return reply
+def _says_more_than(command: Command, request: AnswerRequest) -> bool:
+    """Return whether a message with a command may also tell something that was not understood."""
+    unread = set(split_words(" ".join(_list_unread(request))))
+    if unread and command.action == "keep_private" and command.topic:  # "Keep my nut thing private" may be news.
+        known = [CommandTarget(entry.id, entry.describe(), frozenset(), entry) for entry in request.profile.entries]
+        if not match_targets(command, known).targets:
+            return True
+    return not unread.issubset(split_words(f"{command.quote} {command.question}"))
 
-    record = await request.tools.read_record(decision.room_id, request)
-    if record is None:
-        return reply
-    return reply.replace(
-        text=f"{reply.text}\n\n{record.text}",
-        read=[cited.id for cited in record.evidence],
-        quoted_rooms=record.quoted_rooms,
-    )
+
+def _choose_separator(text: str) -> str:
+    """Return the white space between an answer's text so far and its next part.
+
+    What follows a list starts a new line. What follows a question starts a paragraph, so that it is not buried.
+    """
+    if text.endswith("?"):
+        return "\n\n"
+    if "\n" in text:
+        return "\n"
+    return " " if text else ""
 
 
 def _is_plain(question: str) -> bool:
@@ -187,17 +206,6 @@ async def _run_tool(tool: Tool, request: AnswerRequest) -> Reply | None:
     )
 
 
-def needs_search(message: str, name: str) -> bool:
-    """Return whether the offline reply to the owner's message may use search results, which a mere statement does not.
-
-    `name` is the owner's.
-    """
-    message = strip_greeting(message)
-    asked, question = _read_question(message, name)
-    is_about_log = asks_for_decision(question) or simplify_question(question).startswith(AS_OF_FORM)
-    return bool(asked) or not keep_statements(message) or is_about_log or has_form(question, "portrait")
-
-
 def _read_question(message: str, name: str) -> tuple[str, str]:
     """Return a message's questions as written, and a query in which the person's `name` becomes the first person.
 
@@ -207,7 +215,7 @@ def _read_question(message: str, name: str) -> tuple[str, str]:
     return asked, to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [name])
 
 
-async def search_everything(query: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
+async def _search_everything(query: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
     """Search the decisions, the calendar and the texts. Return None if nothing is close, or the query has no topic."""
     if not collect_stems(query):
         return None
@@ -217,7 +225,8 @@ async def search_everything(query: str, request: AnswerRequest, similarity: Simi
         passages = [passage for passage in request.passages if passage.evidence.source_file not in files]
         request = replace(request, passages=passages)
 
-    decisions, texts = await search_with_decisions(query, request, similarity)
+    decisions = await search_decisions(query, request, similarity, CLOSE)
+    texts = await search_passages(query, request, similarity)
     found = [part for part in (decisions, calendar, texts) if part]
     if not found:
         return None
@@ -231,13 +240,13 @@ async def search_everything(query: str, request: AnswerRequest, similarity: Simi
 
 def _opens_statement(command: Command, request: AnswerRequest) -> bool:
     """Return whether a bare "forget it" only opens a sentence that was recorded, as in "Forget it, I love jazz"."""
-    return command.is_bare_forget and any(contains_words(entry.quote, command.quote) for entry in request.recorded)
+    return command.is_bare_forget and any(
+        contains_words(entry.quote, command.quote) for entry in request.recorded.entries
+    )
 
 
 def _admit_no_result(question: str, request: AnswerRequest) -> Reply:
     """Say that nothing was found, and add what the chat can do, how much the profile holds, and where to go on."""
-    if request.decisions and asks_for_decision(question):
-        return Reply(kind="unknown", text=_NOT_DECIDED)
     text = f"{DONT_KNOW} {ABILITIES}" if collect_stems(question) else ABILITIES
     counts = f"Entries in your profile: {len(request.profile.current)}. Hard limits: {len(request.profile.limits)}."
     return Reply(kind="unknown", text=f"{text}\n{counts}", links=_PAGES)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from actors.chat.interface import AnswerRequest, Reply
-from actors.profile.citations import cite_entries, is_source
+from actors.profile.citations import cite_entries
 from actors.profile.validity import list_stand_ins
 from offline.chat.availability import answer_availability
 from offline.text.labels import OUTINGS, categorise_terms, find_categories, read_label
@@ -19,12 +19,8 @@ from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.lines import describe_entry
-from parley.profile.scope import name_category
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
-from parley.records import Evidence
-from parley.text.credentials import has_credentials
-from parley.text.quotation import quote_text
 from parley.text.words import collect_stems, fold_text
 
 _LIKE = r"(?:like|love|enjoy|prefer|want)"
@@ -33,8 +29,6 @@ _CANNOT = r"(?:(?:can'?t|cannot|don'?t) i|(?:can|do|must) i not|i (?:can'?t|cann
 _WHAT = r"(?:what|which|is there (?:anything|an?))(?: (?:kinds?|sorts?) of)?(?P<topic>(?: \w+){0,2}?)"
 _MY = r"(?:what(?:'?s| is| are) my|do i have(?: any| an?)?)"
 _FORMS = {
-    "thanks": r"(?:ok,? )?(?:thanks|thank (?:me|i))",
-    "name": rf"{_MY} name",
     "portrait": r"(?:what do i know|tell me(?: everything)?) about (?:me|myself)|(?:describe|introduce) (?:me|myself)"
     r"|who am i|what am i like",
     "time": r"(?:when |(?:which|what) days? )?(?:am i|will i be) (?:free|available|busy|away)\b.*|do i have time\b.*"
@@ -45,7 +39,7 @@ _FORMS = {
     "limits": rf"{_WHAT} {_CANNOT} do|what is out of the question(?: for me)?"
     rf"|{_MY} (?:dealbreakers|constraints|limits)",
     "budget": rf"(?:{_MY} (?:budget|price limit)|how much (?:can|will|would) i (?:spend|pay|afford))"
-    r"(?: (?:for|on|in) (?P<topic>.+))?",
+    r"(?: (?:for|on|in) .+)?",
     "skills": rf"what am i good at|{_MY} skills",
     "dislikes": rf"{_WHAT} {_DISLIKE}(?P<more>.*)",
     "likes": rf"{_WHAT} (?:do )?i {_LIKE}(?P<more>(?! about)(?: \w+){{0,5}})|{_MY} favou?rite (?P<kind>\w+)",
@@ -70,7 +64,6 @@ _MAX_TASTES = 5
 _MAX_PORTRAIT = 12
 _MAX_LISTED = 40
 _MAX_COMPARED = 500
-_MAX_REMARKS = 3
 _MAX_QUOTE_CHARS = 160
 _CATEGORIES = {"eat": "food", "food": "food", "dish": "food", "place": "place", "drink": "drink"}
 
@@ -95,18 +88,10 @@ class ProfileLookup:
         profile = self.request.profile
 
         match form:
-            case "thanks":
-                return Reply(kind="profile", text="You're welcome.")
-            case "name" if self.request.is_owner:
-                return Reply(kind="profile", text=f"You're {profile.name}.")
-            case "name":
-                return Reply(kind="profile", text=f"I'm {profile.name}.")
             case "portrait":
                 return self._summarise_profile()
             case "time" if reply := answer_availability(question, self.request):
                 return reply
-            case "budget" if topic:
-                return self._find_budgets(topic)
             case "likes" | "dislikes":
                 return self._list_tastes(topic, 1 if form == "likes" else -1)
             case "food" if limits := _find_food_conflicts(profile.limits, topic):
@@ -117,7 +102,7 @@ class ProfileLookup:
                 return self._build_reply([entry for entry in profile.current if _LISTS[form](entry.value)], _MAX_LISTED)
 
     def _summarise_profile(self) -> Reply | None:
-        """Answer "What do you know about me?" with a few entries and, if there is room, the owner's remarks.
+        """Answer "What do you know about me?" with a few entries.
 
         List the newest entries of each type first. Private entries need a direct question.
         """
@@ -126,31 +111,7 @@ class ProfileLookup:
             if not entry.private:
                 by_type.setdefault(entry.value.type, []).append(entry)
 
-        ranked = interleave(by_type.values())
-        reply = self._build_reply(ranked, _MAX_PORTRAIT)
-        if len(ranked) >= _MAX_PORTRAIT:
-            return reply
-        remarks = self._list_remarks()
-        if not remarks:
-            return reply
-
-        reply = reply or Reply(kind="profile")
-        quotes = " ".join(quote_text(remark.quote) for remark in remarks)
-        author = "you" if self.request.is_owner else "I"
-        text = f"{reply.text} Not in the profile, but {author} wrote: {quotes}"
-        return Reply(kind="profile", text=text.strip(), evidence=(*reply.evidence, *remarks))
-
-    def _list_remarks(self) -> list[Evidence]:
-        """List short chat messages of the owner about themselves from which nothing was extracted."""
-        remarks = []
-        for passage in self.request.passages:
-            text = passage.evidence
-            is_remark = text.source == "chat" and text.whose == "own" and _stands_alone(text.quote)
-            if not is_remark or has_credentials(text.quote):
-                continue
-            if not any(is_source(text, entry) for entry in self.request.profile.entries):
-                remarks.append(text)
-        return remarks[:_MAX_REMARKS]
+        return self._build_reply(interleave(by_type.values()), _MAX_PORTRAIT)
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
         """Reply with the likes (`sign` 1) or dislikes (-1) that the tables place under a topic, or return None.
@@ -212,19 +173,6 @@ class ProfileLookup:
                 return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
             case _:
                 return self._build_reply(entries, _MAX_TASTES)
-
-    def _find_budgets(self, topic: str) -> Reply | None:
-        """Reply with the price limits that name the topic, or else the general ones. None if there are neither."""
-        named: list[ProfileEntry] = []
-        general: list[ProfileEntry] = []
-        for entry in self.request.profile.current:
-            if entry.value.type == "price_limit":
-                is_category = entry.value.category and entry.value.category == name_category(topic)
-                if is_category or collect_stems(topic) & collect_stems(self.request.describe(entry)):
-                    named.append(entry)
-                elif not entry.scope.occasion and entry.value.category in (None, *find_categories(topic)):
-                    general.append(entry)
-        return self._build_reply(named or general, _MAX_LISTED)
 
     def _build_reply(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
         """Word and cite up to `limit` entries, each after its exceptions. Return None without entries."""

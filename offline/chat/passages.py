@@ -4,17 +4,16 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
+from actors.chat.toolbox import SEARCH_LABEL
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
-from actors.profile.sentence_types import keep_statements
 from offline.text.numerals import digitise_numbers
+from offline.text.sentence_types import keep_statements
 from parley.errors import RetrievalError
 from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry
 from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.words import collect_stems, measure_overlap, normalise_text
-
-SEARCH_LABEL = "Search results, which may not answer this:"
 
 _MIN_SCORE = 0.38
 _ALL_WORDS_BONUS = 0.3
@@ -105,7 +104,7 @@ def _list_excerpts(question: str, request: AnswerRequest) -> Iterator[_Excerpt]:
         if entry.id in request.entry_ranks or measure_overlap(question, entry.quote)
     )
     skipped = {entry.quote for passage in request.passages for entry in passage.superseded}
-    skipped |= {entry.quote for entry in request.recorded}
+    skipped |= {entry.quote for entry in request.recorded.entries}
     by_quote = {entry.quote: entry for entry in related if entry.quote not in skipped}
     for quote, entry in by_quote.items():
         written_at = entry.stated_at if entry.is_dated else None

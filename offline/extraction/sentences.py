@@ -20,8 +20,8 @@ from offline.extraction.short_forms import (
     read_verdict,
 )
 from offline.extraction.values import ExtractionContext, Finding, Reading, names_own_limit
+from offline.text.commands import parse_command
 from offline.text.foods import mentions_allergy
-from parley.commands import parse_command
 from parley.profile.food import Allergy, Diet
 from parley.profile.scope import Scope
 from parley.profile.tastes import Opinion, Preference

@@ -1705,7 +1705,7 @@ class ProfileOut(Model):
     """What only the mediator may be told, in confidence, in any project."""
     voice: str
     """A description of their writing style. Empty until there is enough text."""
-    style: dict[str, Any]
+    style: WritingStyle
     """Measurements of their writing style."""
     entries: list[ProfileEntryOut]
     categories: dict[str, str]
@@ -1715,7 +1715,7 @@ class ProfileOut(Model):
     questions: list[parley.rooms.outcomes.Question]
     """What the twin asks about unread text, and about changes of mind."""
     manner: Manner
-    """The twin's speaking style, based on their writing and ratings."""
+    """How their ratings adjust the twin's speaking style."""
     tendencies: list[str]
     """Patterns in their own decisions."""
     faithfulness: Faithfulness
@@ -2977,6 +2977,25 @@ class WebhookOut(Model):
     id: str
     secret: str
     """The signing secret, for any Standard Webhooks library."""
+
+
+class WritingStyle(Model):
+    """Measurements of one person's texts. They hold none of their words.
+
+    Attributes:     sentences: How many were measured.     words_a_sentence: The median.
+    vocabulary_diversity: The mean share of distinct words in each run of 50 (MSTTR). None below 50 words.
+    lower_case: The share of the sentences that begin in lower case.     unpunctuated: The share of those that
+    end in a letter or a digit.     exclamations: The share of those with an exclamation mark.     emoji: The
+    share of those with an emoji.
+    """
+
+    sentences: int = 0
+    words_a_sentence: int = 0
+    vocabulary_diversity: float | None = None
+    lower_case: float = 0
+    unpunctuated: float = 0
+    exclamations: float = 0
+    emoji: float = 0
 
 
 class YesNoIssue(Model):

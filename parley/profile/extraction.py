@@ -12,7 +12,9 @@ from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.scope import Scope
 from parley.records import Value
 
-Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared"]
+Caution = Literal[
+    "kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared", "read_with_evidence"
+]
 """Why a text was read more narrowly than its author may expect. They are told."""
 
 

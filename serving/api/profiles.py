@@ -12,7 +12,7 @@ from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
 from actors.profile.obstacles import may_cause_conflict
 from actors.profile.value_summary import build_summary
-from actors.profile.voice import estimate_manner, measure_manner
+from actors.profile.voice import measure_manner
 from actors.profile_editor import ProfileEditor
 from actors.rating.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.twin import Twin
@@ -41,7 +41,7 @@ from parley.profile.values import ProfileValue
 from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
 from parley.schedule import Timestamp
-from parley.text.style import compute_style_metrics, describe_style
+from parley.text.style import WritingStyle, describe_style
 from serving.api.conflicts import report_conflicts
 from serving.api.operation import operation, route
 from serving.api.profile_view import (
@@ -116,12 +116,12 @@ class ProfileOut(Schema):
     group: list[Source] = Field(description="All that may be said where its source is released, by entry ID.")
     mediator: list[Source] = Field(description="What only the mediator may be told, in confidence, in any project.")
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
-    style: dict[str, Any] = Field(description="Measurements of their writing style.")
+    style: WritingStyle = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
     categories: dict[EntryCategory, str] = Field(description="The title of each category, in the order for a list.")
     unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
     questions: list[Question] = Field(description="What the twin asks about unread text, and about changes of mind.")
-    manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
+    manner: Manner = Field(description="How their ratings adjust the twin's speaking style.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
     selftest: SelftestResult
@@ -349,12 +349,12 @@ async def get_profile(
         group=list_wordings(stored, "group"),
         mediator=list_wordings(stored, "mediator"),
         voice=describe_style(style, person.name),
-        style=dict(compute_style_metrics(style)),
+        style=style,
         entries=entries,
         categories=CATEGORY_TITLES,
         unread=list(stored.unread),
         questions=await list_twin_questions(services, uid),
-        manner=estimate_manner(style, stored.tuning),
+        manner=stored.tuning,
         tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
         selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
@@ -502,10 +502,8 @@ async def rate_answer(services: Services, access: Access, uid: Uid, body: Rating
     )
     await adapters.journal.append([new], transaction)
 
-    twin = services.twin(uid)
-    voice = await twin.call(TwinMemory.voice)
-    profile = await twin.call(TwinMemory.profile, ())
-    return RatingOut(id=str(new.id), manner=estimate_manner(voice, profile.tuning))
+    profile = await services.twin(uid).call(TwinMemory.profile, ())
+    return RatingOut(id=str(new.id), manner=profile.tuning)
 
 
 @route("POST /twin/{uid}/selftest", errors=[404], streams=True)

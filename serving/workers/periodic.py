@@ -16,7 +16,6 @@ from actors.twin_memory import TwinMemory
 from graph.queries import DECISION_IDS
 from ingestion.events.upload import shorten_key
 from ingestion.events.versions import ItemVersion, hash_parts, reconcile_versions
-from ingestion.extraction.privacy import find_private_spans
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import NewJob
 from memory.journal.connections import POLL_TASK
@@ -33,7 +32,7 @@ from parley.identity import derive_id, is_sample, new_transaction, project_group
 from parley.journal import NewEvent
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
-from parley.ports import Journal
+from parley.ports import ChatModel, Journal
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
 from serving.composition import Adapters
@@ -69,24 +68,30 @@ async def summarise_sessions(adapters: Adapters) -> int:
     """Summarise every chat session that has new turns, and return how many.
 
     A summary supersedes the session's previous one; the turns are kept. If the LLM fails, a session waits a night.
+    Without one, it waits until one is connected.
     """
+    if adapters.model is None:
+        return 0
+
     transaction = new_transaction()
     written = 0
     for person, session, last in await adapters.journal.list_sessions_to_summarise():
         with bind_scope(transaction=transaction, twin=person), bind_cause(Cause(person)), suppress(LlmError):
-            written += await _write_summary(adapters, person, session, last, transaction)
+            written += await _write_summary(adapters, adapters.model, person, session, last, transaction)
     log.info("sessions were summarised", extra={"sessions": written})
     return written
 
 
-async def _write_summary(adapters: Adapters, person: str, session: str, last: int, transaction: str) -> bool:
+async def _write_summary(
+    adapters: Adapters, model: ChatModel, person: str, session: str, last: int, transaction: str
+) -> bool:
     """Summarise a chat session up to the stream version `last`. Return whether a summary was stored."""
     journal = adapters.journal
     stream = twin_address(person)
     turns = await journal.read_turns(person, session, _MAX_TURNS)
     name = name_or_default((await adapters.registry.get_person(person)).name, person)
 
-    summary = await summarise_session(turns, name, adapters.model, private=find_private_spans)
+    summary = await summarise_session(turns, name, model)
     if summary is None:
         await journal.pass_over_session(person, session, last)
         return False

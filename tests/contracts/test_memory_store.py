@@ -46,7 +46,6 @@ async def test_memory_round_trip(memory_store: Mem0Store) -> None:
         "source": "document",
         "importance": 0.9,
         "session_id": "s1",
-        "is_question": False,
         "turn": 3,
         "whose": "own",
         "speaker": None,
@@ -241,14 +240,6 @@ async def test_different_embedder_is_rejected(
         await Mem0Store(conninfo, other, FixedClock(NOW)).open()
 
     assert not error.value.retryable
-
-
-async def test_earlier_questions_take_no_place_unless_wanted(memory_store: Mem0Store) -> None:
-    question = "Where is the tent?"
-    answer = "The camping gear is upstairs."
-    await memory_store.write("ana", [make_memory("q", question, is_question=True), make_memory("a", answer)])
-    assert texts(await memory_store.search("ana", question, limit=1)) == [question]
-    assert texts(await memory_store.search("ana", question, limit=1, questions=False)) == [answer]
 
 
 async def test_a_search_can_be_confined_to_one_source(memory_store: Mem0Store) -> None:

@@ -14,7 +14,7 @@ from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
 from actors.matching.job import MATCH
 from actors.occasions import JUDGE_OCCASIONS
-from actors.profile.summaries import SUMMARISE, TurnSentence
+from actors.profile.summaries import SUMMARISE, OwnMessage
 from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT
 from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
@@ -90,7 +90,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
         ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=said)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
-        SUMMARISE: ([TurnSentence(id="1", at=now, text=said)], name),
+        SUMMARISE: ([OwnMessage("1", now, said)], name),
         WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
         WRITE_TURN: (TURN_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
         ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=said)]),

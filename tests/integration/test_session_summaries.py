@@ -3,8 +3,12 @@
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
+
 from parley.errors import LlmUnavailable
+from serving.composition import Adapters
 from serving.workers.periodic import summarise_sessions
+from tests.fakes.scripted import ScriptedLlm
 from tests.integration.twin_fixtures import open_harness
 
 MESSAGES = (
@@ -13,6 +17,11 @@ MESSAGES = (
     "I prefer night trains to flying anywhere.",
     "I plan to learn Portuguese before the move.",
 )
+
+
+@pytest.fixture(autouse=True)
+def scripted_llm(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Adapters, "model", ScriptedLlm())
 
 
 async def test_no_summary_is_kept_of_a_turn_that_was_erased_meanwhile(

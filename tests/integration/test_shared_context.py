@@ -7,7 +7,6 @@ from typing import Any, cast
 import pytest
 import pytest_asyncio
 
-from actors.chat.job import build_answerer
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.turns import PlainTeam
@@ -16,6 +15,7 @@ from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
+from serving.jobs import build_answerer
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel, read_items

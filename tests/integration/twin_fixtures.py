@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
@@ -31,6 +30,7 @@ from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
+from serving.jobs import build_answerer
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder
 

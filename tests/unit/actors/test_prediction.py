@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from actors.rating.faithfulness import (
     describe_tendencies,
     list_likenesses,
@@ -18,13 +18,9 @@ from actors.rating.faithfulness import (
 )
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from parley.profile.decisions import AnswerRating, OwnChoice, RatedOption
-from parley.profile.food import Allergy
-from parley.profile.tastes import Preference
-from parley.profile.values import ProfileValue
-from parley.records import Evidence
-from parley.text.style import StyleTally
+from parley.text.style import WritingStyle
 from tests.fakes.events import make_chat_turn
-from tests.profiles import make_entry, make_profile
+from tests.profiles import make_profile
 from tests.unit.actors.world import TwinWorld
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
@@ -66,19 +62,11 @@ def test_alerts_for_drift_and_likeness_but_not_noise() -> None:
     assert list_likenesses("ana", [alike, alike, {}]) == []
 
 
-def test_offline_answer_adopts_greeting_and_formality() -> None:
-    letter = StyleTally.from_text("Good morning,\nPlease find the report of the board in the annex to the minutes.")
-    evidence = [Evidence(id="1", source="preference", whose="own", quote="olives")]
-    answers = [
-        apply_style("I don't like olives.", evidence, PROFILE, tally, True)
-        for tally in (letter, sum([letter] * 10, letter))
-    ]
-    assert answers == ["I don't like olives.", "Good morning. I do not like olives."]
-
-
 def test_low_ratings_of_long_answers_request_brevity() -> None:
     rating = AnswerRating(evidence=("1",), manner=measure_manner("word " * 50), voice=1)
-    assert "few words" in build_style_prompt(PROFILE.model_copy(update={"tuning": derive_tuning([rating] * 2)}))
+    assert "few words" in build_style_prompt(
+        PROFILE.model_copy(update={"tuning": derive_tuning([rating] * 2)}), WritingStyle()
+    )
     assert derive_tuning([rating.model_copy(update={"voice": None, "content": 1})]) == PROFILE.tuning
 
 
@@ -126,16 +114,3 @@ async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
     options = ["Never let users hide their salary", "Always let users hide their salary"]
     advice = (await ana.recommend("Should profiles show salary?", options)).advice
     assert {advised.rating.score for advised in advice} == {2.5}
-
-
-def test_terse_style_shortens_preferences_but_not_allergies() -> None:
-    def restyle(value: ProfileValue, writing: str) -> str:
-        evidence = [Evidence(id="1", source="preference", whose="own", quote="figs")]
-        profile = make_profile(make_entry(value, id="1"))
-        return apply_style("Figs. Nuts. Eggs. Milk.", evidence, profile, StyleTally.from_text(writing * 12), False)
-
-    assert restyle(Preference(subject="figs", score=0.6), "Good plan. ") == "Figs. Nuts. Eggs."
-    assert restyle(Allergy(allergen="fig"), "Good plan. ") == "Figs. Nuts. Eggs. Milk."
-    assert restyle(Preference(subject="figs", score=0.6), f"It went {'on and ' * 12}on. ").startswith(
-        "Figs. Nuts. Eggs. Milk. That"
-    )

@@ -6,7 +6,6 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
 from actors.chat.decisions import FoundDecision
-from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
@@ -42,6 +41,7 @@ from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
+from serving.jobs import build_answerer
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal

@@ -79,9 +79,7 @@ def test_calendar_note_gives_private_unshared_statements_that_outlast_its_event(
     )
 
 
-def test_secrecy_request_and_pasted_text_are_flagged() -> None:
-    asks = build_message_event(turn("person", "Please don't tell anyone."))
-    assert asks.event.requests_secrecy is True
+def test_pasted_text_is_flagged() -> None:
     pasted = "Otto wrote: I live in Porto.\nI love fado."
     new = build_message_event(turn("person", pasted))
     assert [pasted.encode()[slice(*span)] for span in new.event.pasted] == [b"Otto wrote: I live in Porto."]
@@ -105,8 +103,3 @@ def test_reported_speech_is_attributed_to_others(line: str) -> None:
 def test_self_quotation_stays_own() -> None:
     new = build_message_event(turn("person", "As I said: I live in Porto."))
     assert not new.event.pasted
-
-
-def test_with_an_llm_no_pattern_takes_a_message_for_a_request_for_secrecy() -> None:
-    asks = turn("person", "Please don't tell anyone.").replace(has_llm=True)
-    assert not build_message_event(asks).event.requests_secrecy

@@ -176,7 +176,6 @@ async def test_a_search_follows_what_was_added_replaced_and_forgotten_since_the_
     await namespace.search(query)
 
     namespace.forget(["gone"])
-    namespace.add(memory("question", "Soup?", is_question=True))
     namespace.add(memory("edited", "Tea", created_at="2026-03-01"))
     namespace.add(memories[3])
 

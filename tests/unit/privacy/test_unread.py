@@ -5,8 +5,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.confirmation import NOTHING_READ, REST_NOT_RECORDED
+from actors.chat.confirmation import REST_NOT_RECORDED
 from actors.profile.fold import ProfileFold
+from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, LlmUnavailable
 from parley.events.imports import DocumentImported, FilesLinked

@@ -26,7 +26,7 @@ from parley.events.twin import (
 from parley.identity import make_chat_key
 from parley.journal import StoredEvent, select
 from parley.rooms.debate import DisclosureRecord
-from parley.text.style import StyleTally
+from parley.text.style import measure_style
 from tests.fakes.events import make_chat_turn, make_imported_item
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
@@ -109,7 +109,7 @@ def test_style_counts_each_own_sentence_once() -> None:
         make_preference(6, "sushi", span=span, quote="I like sushi and tea."),
         make_preference(7, "tea", span=span, quote="I like sushi and tea."),
     )
-    assert folded.writing.count_style().sentences == 3
+    assert folded.writing.measure().sentences == 3
 
 
 def test_style_follows_the_texts_that_were_written_last() -> None:
@@ -118,9 +118,9 @@ def test_style_follows_the_texts_that_were_written_last() -> None:
         return [event.replace(occurred_at=AT + timedelta(days=days)) for event in events]
 
     folded = fold(*write(range(1, 6), "hey there!!! 🙂", days=0))
-    assert folded.writing.count_style().emoji == {"🙂": 5}
+    assert folded.writing.measure().emoji > 0
     folded.read([*write(range(6, 506), "I walk a lot.", days=1), *write(range(506, 520), "yo", days=-1)])
-    assert folded.writing.count_style() == sum([StyleTally.from_text("I walk a lot.")] * 100, StyleTally())
+    assert folded.writing.measure() == measure_style(["I walk a lot."] * 100)
 
 
 def test_an_import_that_is_erased_has_not_displaced_what_the_person_typed() -> None:
@@ -130,7 +130,7 @@ def test_an_import_that_is_erased_has_not_displaced_what_the_person_typed() -> N
         make_answer(500 + stored.version, stored.version, stored.event.session_id)
         for stored in select(typed, MessageSent)
     ]
-    assert reload(fold(*typed, *imported, *answered), typed).writing.count_style().texts == 8
+    assert reload(fold(*typed, *imported, *answered), typed).writing.measure().sentences == 8
 
 
 def make_message(number: int, session: str = "s", **fields: Any) -> StoredEvent:
@@ -186,7 +186,8 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
         ]
     snapshot, ids = fold(*events).take_snapshot()
     first_disclosure = events[6]
-    assert ids == {str(event.id) for event in (liking, first_disclosure)}
+    writing_sample = events[1::7]
+    assert ids == {str(event.id) for event in (liking, first_disclosure, *writing_sample)}
     assert "xolotl" not in snapshot.model_dump_json()
 
 
@@ -239,7 +240,7 @@ def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everyt
         if random.random() < 0.3:
             restored = reload(restored, events)
         assert restored.state == whole.state
-    assert restored.writing.count_style() == whole.writing.count_style()
+    assert restored.writing.measure() == whole.writing.measure()
 
 
 def test_secrecy_request_covers_late_extraction() -> None:

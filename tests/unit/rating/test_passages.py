@@ -61,13 +61,23 @@ async def retrieve(
         ({"source": "chat", "domain": "chat", "may_count": True}, [1, 1, 1]),
         ({"whose": "other"}, [0, 0, 0]),
         ({"calendar": True}, [0, 0, 0]),
-        ({"project": "trip", "chunk": 0}, [0, 0, 0]),
     ],
 )
 async def test_what_counts_for_each_use(metadata: dict[str, object], counts: list[int]) -> None:
     assert [
         len(await retrieve([make_memory(KAYAK, **metadata)], use=x)) for x in ("value_summary", "ballot", "advice")
     ] == counts
+
+
+@pytest.mark.parametrize("text", ["Can we avoid stairs, my knee is bad", "Could we skip the hike? Remember my knee?"])
+async def test_a_question_reaches_a_ballot_whole(text: str) -> None:
+    [passage] = await retrieve([make_memory(text, source="chat", domain="chat")], use="ballot")
+    assert passage.evidence.quote == text
+
+
+async def test_a_shared_page_without_a_first_person_is_labelled_as_perhaps_not_their_own() -> None:
+    [passage] = await retrieve([make_memory("The roast is on Friday.", project="trip", chunk=0)], use="ballot")
+    assert passage.evidence.whose == "unknown"
 
 
 @pytest.mark.parametrize(

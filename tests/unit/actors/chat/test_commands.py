@@ -210,7 +210,7 @@ async def test_forgotten_text_never_reaches_the_llm_again(source: str, cites: bo
         )
 
     world = make_world(model := ScriptedModel("[statement]"))
-    await state(world, "I love hiking. My locker code is 4711.", source)
+    await state(world, "I love hiking. My locker is 4711.", source)
     model.script = [reveal, *script_command("forget", "Vergiss den Spind.", "4711", "Was bleibt?"), "No idea."]
     await send(world, "Which number opens it?")
     await world.chat("ana", "Vergiss den Spind. Was bleibt?", session=session)

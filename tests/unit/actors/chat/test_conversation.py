@@ -8,8 +8,9 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from actors.chat import retrieval
-from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_READ, NOTHING_RECORDED, STILL_COUNTS
+from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED, STILL_COUNTS
 from graph.ontology import Label, Relation, twin
+from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost, report_cost
 from parley.errors import LlmUnavailable
 from parley.identity import project_group
@@ -82,12 +83,9 @@ async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
     ).full_text == f"Noted.\n\n{NOTHING_RECORDED}"
 
 
-@pytest.mark.parametrize(
-    "messages",
-    [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."], [ALLERGY, "This is confidential."]],
-)
-async def test_the_twin_says_that_a_confidential_constraint_counts(either: TwinWorld, messages: list[str]) -> None:
-    text = (await send(either, *messages)).full_text
+@pytest.mark.parametrize("messages", [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."]])
+async def test_the_twin_says_that_a_confidential_constraint_counts(messages: list[str]) -> None:
+    text = (await send(make_world(), *messages)).full_text
     assert text.count(STILL_COUNTS) == 1
 
 
@@ -118,14 +116,14 @@ async def test_without_the_llms_answer_nothing_is_forgotten_and_the_reply_says_s
 
 
 @pytest.mark.parametrize("calls_answered", [0, 1, 2])
-async def test_a_request_for_secrecy_holds_without_the_llms_answer(calls_answered: int) -> None:
+async def test_a_request_for_secrecy_that_the_llm_did_not_read_is_reported_as_not_done(calls_answered: int) -> None:
     script = script_command("keep_private", "Keep jazz private.", "jazz")[:calls_answered]
     world = make_world(ScriptedModel(*script, *[LlmUnavailable("down")] * 2))
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Keep jazz private.")
     [entry] = (await (await world.twin("ana")).memory.profile()).current
-    assert entry.private
-    assert "not done" not in answer.full_text
+    assert not entry.private
+    assert "I have not done that." in answer.full_text
 
 
 async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
@@ -196,6 +194,13 @@ async def test_a_fact_inside_an_earlier_question_reaches_the_llm(world: TwinWorl
     assert [passage["text"] for passage in await list_passages(world)] == [question]
 
 
+async def test_a_question_is_found_by_search_like_any_other_message(world: TwinWorld) -> None:
+    await send(world, message := "Can we avoid stairs, with my bad knee?")
+    index = retrieval.Retrieval(await world.get_person("ana"), world.dependencies)
+    found = await index.gather(retrieval.RetrievalRequest("knee", "another", "", "ana"))
+    assert [evidence.quote for evidence in found.evidence] == [message]
+
+
 async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(
     world: TwinWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -251,15 +256,16 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     assert "no longer counts: Ana voted for Exa" in model.prompts[-1]
 
 
-async def test_memories_are_indexed_for_the_first_question_and_not_for_a_statement(
+async def test_memories_are_indexed_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     world = make_world()
     index = Mock(wraps=retrieval.Namespace)
     monkeypatch.setattr(retrieval, "Namespace", index)
-    assert (await send(world, "My boat is called Gaivota.", "I love chess.")).recorded
-    index.assert_not_called()
-    assert "Gaivota" in (await send(world, "Where is my bike?", "What is my boat called?")).full_text
+    assert (
+        "Gaivota"
+        in (await send(world, "My boat is called Gaivota.", "Where is my bike?", "What is my boat called?")).full_text
+    )
     index.assert_called_once()
 
 

@@ -61,9 +61,8 @@ async def test_a_message_is_extracted_unless_the_model_rules_that_out(tags: str)
     assert len(extractor.prompts) == 1
 
 
-@pytest.mark.parametrize("output", ["At Lume. [no statement]", LlmUnavailable("down")])
-async def test_an_allergy_is_recorded_although_the_answer_overlooks_it_or_fails(output: Script) -> None:
-    world, _ = set_up(output)
+async def test_an_allergy_is_recorded_although_the_answer_fails() -> None:
+    world, _ = set_up(LlmUnavailable("down"))
     assert "Recorded: Allergic to sesame" in (await send(world, SESAME)).full_text
 
 

@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import AnswerRequest, CommandTarget, discard_text
-from actors.chat.job import build_answerer, check_ability
+from actors.chat.job import check_ability
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm
 from actors.chat.rendering import build_messages, select_evidence
 from parley.chat import append_receipts
@@ -17,6 +17,7 @@ from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
+from serving.jobs import build_answerer
 from tests.encoders import remembering_embedder
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, make_request, read_items, script_command

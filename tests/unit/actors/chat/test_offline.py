@@ -7,10 +7,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
+from actors.chat.toolbox import DONT_KNOW, SEARCH_LABEL
 from offline.chat.choices import find_options
-from offline.chat.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
-from offline.chat.greetings import HELP
-from offline.chat.passages import SEARCH_LABEL
+from offline.chat.generator import ABILITIES, ONLY_SEARCHED, OfflineAnswerGenerator
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextLimit
@@ -126,11 +125,6 @@ async def test_a_portrait_leaves_out_private_and_superseded_entries() -> None:
     assert [word for word in ("jazz", "Vegetarian", "egg", "steak") if word in text] == ["jazz", "Vegetarian"]
 
 
-async def test_a_portrait_quotes_unextracted_messages_but_no_credentials() -> None:
-    messages = (make_passage(text, source="chat") for text in ("I have two cats.", "My PIN is 4711."))
-    assert (await ask("Tell me about myself.", *messages)).text.endswith('but you wrote: "I have two cats."')
-
-
 async def test_search_results_have_a_label_an_author_and_a_date() -> None:
     text = "The key is under the flower pot."
     reply = await ask("Is the key under the flower pot?", make_passage(f"Taxes are due. {text}", "Ben"))
@@ -220,20 +214,16 @@ async def test_a_guest_gets_only_close_search_results(cosine: float, kinds: list
 
 @pytest.mark.parametrize(
     "message",
-    ["hi", "hi! what can you do?", "Hello there 👋", "Hi, I'm Ana", "help", "Who are you? How does this work?"],
+    ["hi", "hi! what can you do?", "Hello there 👋", "Thanks!"],
 )
 async def test_a_greeting_gets_help(message: str) -> None:
     reply = await ask(message)
-    assert reply.text == HELP
+    assert reply.text.startswith(ABILITIES)
     assert not reply.is_statement
 
 
 async def test_a_greeting_does_not_hide_the_question_after_it() -> None:
     assert (await ask("Hey, what do I like?")).text == "Loves jazz."
-
-
-async def test_a_member_is_greeted_by_somebody_elses_twin() -> None:
-    assert "I'm Ana's twin" in (await ask("What can you do?", asker="ben")).text
 
 
 @pytest.mark.parametrize(

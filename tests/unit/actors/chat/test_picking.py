@@ -5,11 +5,10 @@ import pytest
 from actors.chat.commands import find_picked
 from actors.chat.confirmation import (
     LIMITS_LINK,
-    NAME_THE_SECRET,
-    NOTHING_READ,
     PROFILE_LINK,
     REST_NOT_RECORDED,
 )
+from offline.chat.generator import NOTHING_READ
 from parley.chat import Answer
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
@@ -92,9 +91,12 @@ async def test_a_bare_request_for_secrecy_covers_the_previous_message(world: Twi
     assert await list_private(world) == {HIKING}
 
 
-async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(world: TwinWorld) -> None:
-    text = (await send(world, *STATEMENTS, "Don't tell Ben about my budget")).full_text
-    assert text == f"To be safe, I have made your previous message private: {HIKING}. {NAME_THE_SECRET}"
+@pytest.mark.parametrize(
+    ("words", "hidden"), [("Don't tell Ben about my budget", BUDGET), ("This is confidential.", HIKING)]
+)
+async def test_other_requests_for_secrecy_say_what_they_hide(world: TwinWorld, words: str, hidden: str) -> None:
+    assert (await send(world, *STATEMENTS, words)).full_text.startswith(f"I'll keep this private: {hidden}.")
+    assert hidden in await list_private(world)
 
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from ingestion.extraction.job import build_extractor
 from parley.profile.entries import ProfileEntry
-from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, script_citation, script_command
+from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_citation, script_command
 from tests.unit.actors.world import TwinWorld
 
 NOTHING = '{"statements": []}'
@@ -89,6 +89,31 @@ async def test_what_stands_alone_is_worded_without_a_cited_answer() -> None:
     )
     assert len(extractor.prompts) == 1
     assert (entry.audience, entry.wording) == ("group", "My own words.")
+
+
+@pytest.mark.parametrize("output", ["Some ideas. [statement] [standalone] {calls}", "Some ideas. {calls} [standalone]"])
+async def test_a_statement_beside_a_request_for_advice_keeps_its_audience(output: str) -> None:
+    [calls] = call("recommend", question="Where to?")
+    world = await hear_secret("ben", output.format(calls=calls))
+    claim = script_claim("car", kind="fact", object="Has a car", quote="have a car")
+    [entry] = await reply(world, "I have a car now. Where should I go?", ScriptedModel(claim))
+    assert entry.audience == "group"
+
+
+@pytest.mark.parametrize(
+    ("tags", "judged", "cause"),
+    [
+        ("[statement]", {"audience": "group"}, "I read it with an earlier answer of mine"),
+        ("[statement] [standalone]", {"audience": "self", "private": True}, "it is private"),
+    ],
+)
+async def test_a_receipt_says_why_an_entry_is_kept_back(tags: str, judged: dict[str, object], cause: str) -> None:
+    world = await hear_secret("ben", tags)
+    claim = {"kind": "fact", "object": "Has a car", "quote": "have a car", "wording": "I have a car."} | judged
+    [entry] = await reply(world, "I have a car.", ScriptedModel(json.dumps({"statements": [claim]})))
+    answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
+    assert entry.audience == "self"
+    assert f"I tell nobody this, because {cause}" in answer.receipts[0].text
 
 
 async def test_an_answer_from_forgotten_words_is_no_context() -> None:
