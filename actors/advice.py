@@ -7,22 +7,17 @@ So whatever can add a limit or a price is known before an option is checked agai
 """
 
 import asyncio
-from collections.abc import Sequence
 from dataclasses import replace
 
 from actors.dependencies import TwinDependencies
-from actors.occasions import judge_occasions
 from actors.profile.fold import drop_credential_entries
 from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import add_parsed_options, build_candidates, build_proposal, rank_options
-from actors.rating.suggestions import SUGGEST, suggest_offline
 from actors.twin_memory import TwinMemory
-from parley.issues import Issue
 from parley.profile.entries import Profile
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest, Suggestions
-from parley.system.concurrency import run_scoring
 
 
 class Adviser:
@@ -31,16 +26,15 @@ class Adviser:
     def __init__(self, evaluator: Evaluator, memory: TwinMemory, dependencies: TwinDependencies) -> None:
         self._evaluator = replace(evaluator, for_owner=True)
         self._memory = memory
-        self._model = dependencies.model
+        self._jobs = dependencies.jobs
         self._reader = dependencies.request_reader
 
     async def recommend(self, given: RecommendationRequest) -> RecommendationRecord:
         """Rank the given options or, if there are none, those of the twin's own that nothing rules out."""
-        given = given.replace(is_offline=self._model is None)
         profile = await self._load_profile()
         request, occasions, _ = await asyncio.gather(
             self._find_options(given),
-            judge_occasions(profile, self._build_question(given), self._model),
+            self._jobs.judge_occasions(profile, self._build_question(given)),
             self._memory.read_ahead_of_queue(),
         )
 
@@ -57,11 +51,7 @@ class Adviser:
         profile = select_for_question(await self._load_profile(), question, {})
         profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
         known = await self._evaluator.build_request(profile, question, ())
-        if self._model:
-            return await SUGGEST.run(self._model, known)
-
-        issues: Sequence[Issue] = await self._reader.find_issues(question) if self._reader else ()
-        return await run_scoring(lambda: suggest_offline(known, issues))
+        return await self._jobs.suggest(known)
 
     async def _find_options(self, request: RecommendationRequest) -> RecommendationRequest:
         """Return the request with typed options: the given ones, or else proposals."""

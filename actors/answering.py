@@ -1,28 +1,42 @@
-"""What a twin says after its position: answers to the mediator, and an objection to a proposal.
+"""Have an LLM speak for a twin: its position and note, further options, answers to the mediator, and an objection.
 
 As in `actors.speaking`, a prompt whose words others read holds only `group` wordings and the person's posts. A private
 answer is a choice among wordings. No answer is cached, because each is about other people's words.
 """
 
 import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
+from typing import override
 
 from actors.matching.context import number_items
-from actors.prompts import OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, PRIVATE_ANSWER_PROMPT
-from actors.relevance import ask_with_fitting, shortlist_entries
-from actors.speaking import MAX_NOTE_ENTRIES, WRITE_POSITION, Speaker, ask_in_debate, word_for_mediator
+from actors.prompts import LIKES_PROMPT, OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, POSITION_PROMPT, PRIVATE_ANSWER_PROMPT
+from actors.rating.evaluation import may_have_topic
+from actors.relevance import SHORTLIST, ask_with_fitting, shortlist_entries
+from actors.selection import EntrySelector
+from actors.speaking import WRITE_POSITION, Proposed, Speaker, Speech, ask_in_debate, fit_sources, word_for_mediator
 from parley.errors import LlmError
+from parley.issues import Issue
+from parley.issues.request import build_candidate, derive_candidate_id
 from parley.llm.answers import get_numbered
 from parley.llm.job import Job
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
-from parley.profile.lines import sort_by_date
+from parley.profile.lines import add_date, sort_by_date
+from parley.profile.tastes import Preference
 from parley.records import Value
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, Source
 from parley.rooms.proposals import Proposal
+from parley.schedule import load_zone
 
 log = logging.getLogger(__name__)
+
+MAX_NOTE_ENTRIES = 15
+"""The most wishes in a note and entries in a private answer."""
+
+_MAX_POST_CHARS = 8_000  # of a prompt
 
 
 class OpenAnswer(Value):
@@ -78,26 +92,107 @@ async def _write_answers(
 ANSWER_OPENLY = Job("debate", llm=_write_answers, cached=False)
 ANSWER_PRIVATELY = Job("debate", llm=partial(shortlist_entries, prompt=PRIVATE_ANSWER_PROMPT), cached=False)
 WRITE_OBJECTION = Job("debate", llm=WRITE_POSITION.llm, cached=False)
+PICK_LIKES = Job("debate", llm=partial(shortlist_entries, prompt=LIKES_PROMPT))
 
 
-class Answerer(Speaker):
-    """Speaks for one person in a debate that has begun. It says nothing if they only vote, or if the LLM fails.
+@dataclass(frozen=True)
+class LlmSpeaker(Speaker):
+    """Has an LLM speak for one person. It says nothing if that fails.
 
-    The profile is searched for the mediator's questions alone, since an answer may be on quite another subject than the
-    room's. No LLM expands them: its searches would be cached.
+    For an answer, the profile is searched for the mediator's questions alone, since it may be on quite another subject
+    than the room's. No LLM expands them: its searches would be cached.
     """
 
+    selector: EntrySelector
+    model: ChatModel
+
+    @override
+    async def _fill_opening(self, opening: Opening) -> Opening:
+        searches = await self.selector.list_searches(self.proposal)
+        opening = opening.replace(note=await self._select_note(searches))
+        await self.log_sources([source.id for source in opening.note])
+
+        write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, self._describe_question())
+        selected = await self.selector.select(self._entries, searches)
+        try:
+            return opening.replace(position=await ask_with_fitting(partial(self._speak, "position", write), selected))
+        except LlmError as error:
+            return opening.replace(llm_failure=error.failure)
+
+    async def _select_note(self, searches: Sequence[str]) -> list[Source]:
+        """Choose the wordings for the mediator: all hard limits, which a position may omit, and then kept wishes.
+
+        A few confidential entries all go in, except for diets in a choice without food or an outing. If there are more,
+        or some only lack a release, those go in that bear on the question.
+        """
+        may_have_food = bool(self.proposal.open_issues) or may_have_topic(self.proposal)
+        confidential = self.policy.list_entries("mediator")
+        open_limits = [entry for entry in self._entries if entry.value.is_hard]
+        entries = [entry for entry in confidential + open_limits if may_have_food or entry.value.disclosure != "food"]
+
+        if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
+            entries = await self._keep_bearing(await self.selector.select(entries, searches))
+
+        vital = [entry for entry in entries if entry.value.is_hard and entry.is_vital]
+        limits = [entry for entry in entries if entry.value.is_hard and not entry.is_vital]
+        wishes = [entry for entry in entries if not entry.value.is_hard]
+        return [word_for_mediator(entry) for entry in (*vital, *limits, *wishes[:MAX_NOTE_ENTRIES])]
+
+    def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry is no hard limit, and would be for the group if its source were released."""
+        return self.policy.awaits_release(entry) and not entry.value.is_hard
+
+    async def _keep_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep the entries that bear on the question, as the LLM judges. Allergies and access needs always stay."""
+        try:
+            bearing = await ask_with_fitting(partial(SHORTLIST.run, self.model, self._describe_question()), entries)
+        except LlmError as error:
+            log.warning("The LLM did not shortlist a note; it has no unreleased wishes", extra={"code": error.code})
+            return [entry for entry in entries if not self._is_unreleased_wish(entry)]
+        return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
+
+    @override
+    async def _propose_likes(self) -> tuple[Proposed, list[str]]:
+        proposed: Proposed = {}
+        sources: list[str] = []
+        for issue in self.proposal.open_issues:
+            if issue.subject_kind == "option" and (picked := await self._pick_likes(issue)):
+                proposed[issue.name] = tuple(picked.values())
+                sources += picked
+        return proposed, sources
+
+    async def _pick_likes(self, issue: Issue) -> dict[str, Candidate]:
+        """Have the LLM pick the liked things that answer an issue and are not listed. Return them by entry ID."""
+        listed = {derive_candidate_id(candidate.label) for candidate in issue.candidates}
+        likes: dict[str, Candidate] = {}
+        for entry in self._entries:
+            liked = entry.value
+            if isinstance(liked, Preference) and liked.score > 0 and derive_candidate_id(liked.subject) not in listed:
+                likes[entry.id] = build_candidate(liked.subject)
+        if not likes:
+            return {}
+
+        question = self.proposal.format_question(issue)
+        selected = await self.selector.select([entry for entry in self._entries if entry.id in likes], [question])
+        pick = partial(PICK_LIKES.run, self.model, self._describe_question() | {"question": question})
+        try:
+            picked = await ask_with_fitting(pick, selected)
+        except LlmError as error:
+            log.warning("a twin proposes nothing", extra={"code": error.code})
+            return {}
+        return {entry.id: likes[entry.id] for entry in picked[: issue.max_suggestions]}
+
+    @override
     async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
         """Answer those of the posted questions that the released entries and posts can, and log what is cited."""
-        model = self.model
-        if model is None or not (asked and self._may_speak):
+        if not (asked and self._may_speak):
             return []
         data = self._build_prompt_data(debate=self.proposal.list_heard())
 
         async def write(selected: Sequence[ProfileEntry]) -> list[Message]:
             """Have the LLM answer from these entries and the person's posts, if there are any."""
             sources = self._list_sources(selected)
-            return await ANSWER_OPENLY.run(model, data, asked, sources) if sources else []
+            return await ANSWER_OPENLY.run(self.model, data, asked, sources) if sources else []
 
         selected = await self.selector.select(self._entries, [question.text for question in asked])
         try:
@@ -109,10 +204,11 @@ class Answerer(Speaker):
         await self.log_sources({id for answer in answers for id in answer.used})
         return [answer.replace(person=self.policy.profile.person) for answer in answers]
 
+    @override
     async def answer_privately(self, asked: Sequence[str]) -> list[Source]:
         """Return and log the wordings that answer the mediator's private questions. Those are stored nowhere."""
         entries = sort_by_date([*self._entries, *self.policy.list_entries("mediator")])
-        if self.model is None or not (asked and entries and self._may_speak):
+        if not (asked and entries and self._may_speak):
             return []
 
         choose = partial(ANSWER_PRIVATELY.run, self.model, self._build_prompt_data(asked=asked))
@@ -126,9 +222,10 @@ class Answerer(Speaker):
         await self.log_sources([source.id for source in sources])
         return sources
 
+    @override
     async def write_objection(self, proposal: Proposal, entry_ids: Sequence[str]) -> Message | None:
         """Object to a posted proposal from those of these entries that the group may hear, and log what is cited."""
-        if self.model is None or not self._may_speak:
+        if not self._may_speak:
             return None
 
         data = self._build_prompt_data(proposal=proposal.list_lines(self.proposal))
@@ -139,7 +236,49 @@ class Answerer(Speaker):
             log.warning("a twin does not object", extra={"code": error.code})
             return None
 
-    @property
-    def _may_speak(self) -> bool:
-        """Whether the person lets their twin speak here."""
-        return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
+    async def _speak(
+        self,
+        kind: MessageKind,
+        write: Callable[[Sequence[Source]], Awaitable[Speech]],
+        selected: Sequence[ProfileEntry],
+    ) -> Message | None:
+        """Have the LLM `write` a message from entries and posts, and log those that it cites.
+
+        Return None if there is nothing to say.
+        """
+        read = self._list_sources(selected)
+        if not read:
+            return None
+
+        speech = await write(read)
+        message = self._build_message(kind, speech.text, [source.id for source in read])
+        if message is None:
+            return None
+
+        used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
+        await self.log_sources(used)
+        return message.replace(used=used)
+
+    def _list_sources(self, selected: Sequence[ProfileEntry]) -> list[Source]:
+        """List what to speak from: entries as dated lines, oldest first, and then posts."""
+        timezone = self.policy.profile.timezone
+        lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
+        return lines + fit_sources(self.policy.posts, _MAX_POST_CHARS)
+
+    def _describe_question(self) -> dict[str, object]:
+        """Return a prompt's data with the listed options."""
+        zone = load_zone(self.proposal.timezone)
+        options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
+        return self._build_prompt_data(options=options)
+
+    def _build_prompt_data(self, **more: object) -> dict[str, object]:
+        """Return a prompt's day, project, question, person and `more`, without the empty fields."""
+        proposal = self.proposal
+        data = {
+            "today": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
+            "project": () if self.policy.is_guest else proposal.background,
+            "question": proposal.question,
+            **more,
+            "person": proposal.get_name(self.policy.profile.person),
+        }
+        return {name: value for name, value in data.items() if value}

@@ -9,14 +9,14 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple, Self
+from typing import NamedTuple, Protocol, Self
 
 from pydantic import Field
 
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
-from actors.relevance import SHORTLIST, ask_with_fitting
+from actors.relevance import ask_with_fitting
 from actors.selection import EntrySelector
 from parley.errors import LlmError
 from parley.iterables import take_fitting
@@ -32,16 +32,12 @@ from parley.profile.work import Capacity, Skill
 from parley.records import Value
 from parley.rooms.debate import Source, SpeakingMode
 from parley.schedule import Period
-from parley.text.words import measure_overlap
 
 log = logging.getLogger(__name__)
 
 MAX_WANTS = 40
 """The most tastes and opinions in a brief, and the most skills beside them."""
 
-_MAX_OFFLINE_QUOTES = 3
-_MIN_COSINE = 0.35
-_MIN_OVERLAP = 0.5
 _MAX_POST_CHARS = 12_000
 
 
@@ -123,36 +119,50 @@ class InquiryReply(Value):
     answer: str
 
 
-class _Reply(NamedTuple):
+class CitedReply(NamedTuple):
+    """The statements that answer an inquiry, and what follows from them."""
+
     citations: tuple[Source, ...] = ()
     text: str = ""
 
 
+class BriefJobs(Protocol):
+    """What a `Briefer` needs of `actors.jobs.TwinJobs`. Both methods raise LlmError."""
+
+    async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep the entries that bear on a topic, the most decisive first. They come with the nearest first."""
+
+    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+        """Answer for a member from the `allowed` statements, each of which has its cosine with the question."""
+
+
 @dataclass(frozen=True)
 class Briefer:
-    """Informs a planner about one member of a project. Its methods raise RetrievalError.
-
-    Attributes:
-        model: None in offline mode.
-    """
+    """Informs a planner about one member of a project. Its methods raise RetrievalError."""
 
     policy: DisclosurePolicy
     selector: EntrySelector
     similarity: SimilarityService
-    model: ChatModel | None = None
+    jobs: BriefJobs
 
-    async def write_brief(self, topic: str, period: Period | None = None) -> MemberBrief:
+    async def write_brief(self, topic: str, period: Period | None = None, *, is_quick: bool = False) -> MemberBrief:
         """Build the member's brief: their posts and what the group may hear, by kind, closest to `topic` first.
 
-        With a `period`, it also gives the hours that they can work in it.
+        With a `period`, it also gives the hours that they can work in it. If it `is_quick`, embeddings alone
+        choose among many entries.
         """
         profile = self.policy.profile
         sayable = self.policy.list_sayable()
-        searches = [topic, *await self.selector.write_searches(topic)] if sayable and self.model else [topic]
+        searches = [topic, *await self.selector.write_searches(topic)] if sayable and not is_quick else [topic]
 
         limits = [entry for entry in sayable if _choose_part(entry.value) in ("needs", "hours")]
         others = [entry for entry in sayable if _choose_part(entry.value) in ("wants", "skills")]
-        bearing = await self._shortlist(await self.selector.select(others, searches), topic, searches)
+        bearing = await self._sort_entries(await self.selector.select(others, searches), searches)
+        if len(bearing) > MAX_WANTS and not is_quick:
+            try:
+                bearing = await self.jobs.shortlist(topic, bearing)
+            except LlmError as error:
+                log.warning("The LLM did not shortlist a brief; it has the nearest entries", extra={"code": error.code})
 
         parts: dict[str, list[BriefEntry]] = defaultdict(list)
         for entry in (*limits, *bearing):
@@ -170,12 +180,12 @@ class Briefer:
             hours=tuple(parts["hours"]),
             hours_in_period=_add_up_hours(disclosed, period) if period else None,
             wants=tuple(wants),
-            posts=tuple(await self._sort_by_words(self._list_posts([*limits, *bearing]), [topic])),
+            posts=tuple(await self._sort_sources(self._list_posts([*limits, *bearing]), [topic])),
             left_out=len(others) - len(wants) - len(skills),
         )
 
     async def answer_inquiry(self, question: str) -> tuple[TwinAnswer, list[Source]]:
-        """Answer a question from the person's posts and what the group may hear. Without an LLM, only quote.
+        """Answer a question from the person's posts and what the group may hear.
 
         Return the answer, and all sources that may have shaped it. Raises LlmError too.
         """
@@ -190,10 +200,7 @@ class Briefer:
         entries = sort_by_date(selected)
         posts = take_fitting(self._list_posts(entries), lambda post: len(post.text), _MAX_POST_CHARS)
         read = [*(Source(id=entry.id, text=entry.wording) for entry in entries), *posts]
-        if self.model:
-            reply = await ANSWER_INQUIRY.run(self.model, profile.name, question, read)
-        else:
-            reply = _quote_closest(question, await self._sort_by_words(read, [question]))
+        reply = await self.jobs.answer_inquiry(profile.name, question, await self._measure_cosines(read, [question]))
 
         answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
         return answer, read if reply.text else list(reply.citations)
@@ -203,55 +210,42 @@ class Briefer:
         wordings = {entry.wording for entry in entries}
         return list({post.text: post for post in self.policy.posts if post.text not in wordings}.values())
 
-    async def _shortlist(
-        self, entries: Sequence[ProfileEntry], topic: str, searches: Sequence[str]
-    ) -> list[ProfileEntry]:
-        """Return entries with the most relevant first. If they are too many, the LLM keeps those on the topic."""
-        if self.model and len(entries) > MAX_WANTS:
-            try:
-                return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
-            except LlmError as error:
-                log.warning("The LLM did not shortlist a brief; code does", extra={"code": error.code})
-
+    async def _sort_entries(self, entries: Sequence[ProfileEntry], searches: Sequence[str]) -> list[ProfileEntry]:
+        """Return entries with those first whose wordings are nearest to a search."""
         by_source = {Source(id=entry.id, text=entry.wording): entry for entry in sort_by_date(entries)}
-        return [by_source[source] for source in await self._sort_by_words(list(by_source), searches)]
+        return [by_source[source] for source in await self._sort_sources(list(by_source), searches)]
 
-    async def _sort_by_words(self, sources: Sequence[Source], searches: Sequence[str]) -> dict[Source, float]:
-        """Map sources to their best cosine with a search, highest first.
+    async def _sort_sources(self, sources: Sequence[Source], searches: Sequence[str]) -> list[Source]:
+        """Return sources with those first that are nearest to a search.
 
         The asker sees this order. So it goes by the words that they may read, while Mem0 ranks by raw text.
         """
+        cosines = await self._measure_cosines(sources, searches)
+        return sorted(cosines, key=lambda source: -cosines[source])
+
+    async def _measure_cosines(self, sources: Sequence[Source], searches: Sequence[str]) -> dict[Source, float]:
+        """Map each source to its best cosine with a search."""
         similarities = await self.similarity.compare([source.text for source in sources], searches)
-        cosines = similarities.max(axis=1)
-        return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}
+        return dict(zip(sources, similarities.max(axis=1).tolist(), strict=True))
 
 
-async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: Sequence[Source]) -> _Reply:
+async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: Sequence[Source]) -> CitedReply:
     """Have the LLM answer for a member from the `allowed` statements. An answer that cites none is dropped."""
     if not allowed:
-        return _Reply()
+        return CitedReply()
 
     sources = dict(enumerate(allowed, 1))
     statements = {number: source.text for number, source in sources.items()}
     data = {"name": name, "statements": statements, "question": question}
     messages = compose_prompt(INQUIRY_PROMPT, data)
 
-    def read(reply: InquiryReply) -> _Reply:
+    def read(reply: InquiryReply) -> CitedReply:
         """Resolve the cited numbers to their statements. Raises ValueError for an unknown number."""
         require_numbers(reply.cites, sources, "statement")
         cited = tuple(source for number, source in sources.items() if number in reply.cites)
-        return _Reply(cited, reply.answer if cited else "")
+        return CitedReply(cited, reply.answer if cited else "")
 
     return await ask_and_read(model, messages, InquiryReply, read)
-
-
-def _quote_closest(question: str, cosines: Mapping[Source, float]) -> _Reply:
-    """Answer offline by citing up to three sources that are close to the question in meaning or in words."""
-    close = []
-    for source, cosine in cosines.items():
-        if cosine >= _MIN_COSINE or measure_overlap(question, source.text) >= _MIN_OVERLAP:
-            close.append(source)
-    return _Reply(tuple(close[:_MAX_OFFLINE_QUOTES]))
 
 
 ANSWER_INQUIRY = Job("answer", llm=_answer_with_llm, cached=False)

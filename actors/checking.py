@@ -16,7 +16,6 @@ from actors.rating.conflicts import fingerprint_limits
 from actors.rating.evaluation import Evaluator
 from actors.rating.facts import FactChecker, LimitFinding, cite_limit
 from actors.speaking import word_for_mediator
-from offline.text.topics import may_have_topic
 from parley.errors import LlmError, LlmTooLarge
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
 from parley.llm.job import Job
@@ -198,14 +197,14 @@ class Checker:
 
     Attributes:
         policy: As loaded for `frame_question`.
-        model: Without one, only the facts are checked.
+        read_draft: Reads the draft's words. Raises LlmError.
         log_sources: Gets the IDs of the entries whose wordings the mediator is about to get.
     """
 
     policy: DisclosurePolicy
     question: RoomQuestion
     evaluator: Evaluator
-    model: ChatModel | None = None
+    read_draft: Callable[[CheckRequest], Awaitable[DraftReading]]
     log_sources: Callable[[Collection[str]], Awaitable[None]] | None = None
 
     async def check(self, draft: Draft) -> Check:
@@ -222,7 +221,7 @@ class Checker:
 
         resolution = draft.proposal.resolution
         facts = FactChecker(policy.profile, self.question, resolution)
-        findings = [*await run_scoring(facts.check), *reading.findings]
+        findings = [*await run_scoring(facts.check), *facts.find_allergens(draft.proposal.picks), *reading.findings]
         misses: set[int] = set()
         if verdict.person in self.question.optional:
             has_tasks = bool(resolution.facts.select(verdict.person).tasks)
@@ -237,15 +236,12 @@ class Checker:
             against=reading.against,
             misses=sorted(misses),
             known_limits=() if verdict.llm_failure else fingerprint_limits(policy.profile),
-            has_unread=policy.whole.has_unread and may_need_unread(self.question, draft),
+            has_unread=policy.whole.has_unread and may_need_unread(self.evaluator, self.question, draft),
         )
         return Check(verdict=verdict, struck=tuple(reading.struck), entries=await self._tell_mediator(verdict))
 
     async def _ask_llm(self, draft: Draft) -> DraftReading:
-        """Have the LLM read a draft, unless there is none or the twin knows nothing. Raises LlmError."""
-        if self.model is None:
-            return DraftReading()
-
+        """Have the LLM read a draft, unless the twin knows nothing. Raises LlmError."""
         question = self.question
         profile = self.policy.profile
         facts = draft.proposal.resolution.facts.select(profile.person) if draft.proposal else Facts()
@@ -267,7 +263,7 @@ class Checker:
             sayable={entry.id for entry in self.policy.list_sayable()},
             is_optional=profile.person in question.optional,
         )
-        return await CHECK_PROPOSAL.run(self.model, request)
+        return await self.read_draft(request)
 
     async def _tell_mediator(self, verdict: Verdict) -> tuple[Source, ...]:
         """Return and log the wordings of the entries behind a veto or a low rating that the mediator may read."""
@@ -282,9 +278,11 @@ class Checker:
         return sources
 
 
-def may_need_unread(question: RoomQuestion, draft: Draft) -> bool:
+def may_need_unread(evaluator: Evaluator, question: RoomQuestion, draft: Draft) -> bool:
     """Return whether a limit in unread text could matter, because a draft or its question is about food or a place."""
-    return draft.proposal is not None and (bool(draft.proposal.resolution.facts.dishes) or may_have_topic(question))
+    if draft.proposal is None:
+        return False
+    return bool(draft.proposal.resolution.facts.dishes) or evaluator.may_have_topic(question)
 
 
 def _excuse_absence(

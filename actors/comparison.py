@@ -1,6 +1,5 @@
 """Compare the members' briefs: where they agree, and where they differ."""
 
-from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -14,10 +13,7 @@ from parley.iterables import interleave, take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
-from parley.profile.tastes import Leaning, Preference
-from parley.profile.values import ProfileValue
 from parley.records import Value
-from parley.text.words import split_words, stem
 
 _MAX_COMPARISON_CHARS = 60_000
 
@@ -41,8 +37,8 @@ class BriefPoint(Value):
 
     subject: str
     sides: tuple[BriefSide, ...]
-    question: str = Field(default="", description="With an LLM: the question for a room that would settle it.")
-    settled_by: str | None = Field(default=None, description="With an LLM: the ID of a decision that answers it.")
+    question: str = Field(default="", description="The question for a room that would settle it.")
+    settled_by: str | None = Field(default=None, description="The ID of a decision that answers it.")
 
 
 @dataclass(frozen=True)
@@ -57,10 +53,11 @@ class ComparisonRequest:
 
 @dataclass(frozen=True)
 class Comparison:
-    """The points, and the words that an LLM found unrelated to the goal."""
+    """The points, the words that are unrelated to the goal, and what to say `if_none` is of some kind."""
 
     points: Sequence[BriefPoint] = ()
     unrelated: frozenset[str] = frozenset()
+    if_none: str = "None found in what members let their twins repeat. To learn more, ask the twins or open a room."
 
 
 class SideOutput(Value):
@@ -151,40 +148,6 @@ def _resolve_point(
 def _has_several_people(point: BriefPoint) -> bool:
     """Whether a point quotes at least two different people, on whichever sides."""
     return len({quote.person for side in point.sides for quote in side.quotes}) > 1
-
-
-def compare_offline(request: ComparisonRequest) -> Comparison:
-    """Find where members agree or differ without an LLM, by grouping tastes and opinions about the same words."""
-    spellings: dict[tuple[str, ...], str] = {}
-
-    def unify_spelling(text: str) -> str:
-        """Return the first text that was seen with the same stems."""
-        stems = tuple(map(stem, split_words(text)))
-        return spellings.setdefault(stems, text)
-
-    views: dict[str, dict[str, list[BriefQuote]]] = defaultdict(dict)
-    for member in request.members:
-        for want in member.wants:
-            position = want.value and _read_position(want.value)
-            if position:
-                subject, view = map(unify_spelling, position)
-                views[subject].setdefault(view, []).append(BriefQuote(person=member.person, text=want.words))
-
-    points = []
-    for subject, by_view in sorted(views.items()):
-        sides = tuple(BriefSide(view=view, quotes=tuple(quotes)) for view, quotes in by_view.items())
-        points.append(BriefPoint(subject=subject, sides=sides))
-    return Comparison(list(filter(_has_several_people, points)))
-
-
-def _read_position(value: ProfileValue) -> tuple[str, str] | None:
-    """Return a subject and the view of it, such as ("jazz", "Against"), or None if the value takes no side."""
-    if isinstance(value, Preference) and value.over and value.score > 0:
-        return " or ".join(sorted((value.subject, value.over), key=str.casefold)), f"For {value.subject}"
-    edge = value.to_edge()
-    if isinstance(value, Leaning) and edge.polarity:
-        return edge.object, "For" if edge.polarity > 0 else "Against"
-    return None
 
 
 COMPARE_VIEWS = Job("answer", llm=_compare_with_llm, cached=False)

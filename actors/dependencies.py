@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
@@ -22,6 +22,9 @@ from parley.profile.unread import ReadingStatus
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
+
+if TYPE_CHECKING:  # The jobs' own modules take these dependencies.
+    from actors.jobs import TwinJobs
 
 Publish = Callable[[str, str], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
@@ -125,9 +128,6 @@ class RequestReader(Protocol):
     async def parse_options(self, asked: RoomQuestion, labels: Sequence[str]) -> tuple[Issue, Sequence[str]]:
         """Return the options with their times, prices and goal, and what to search a large profile for."""
 
-    async def find_issues(self, asked: RoomQuestion) -> Sequence[Issue]:
-        """Return what an open question asks for, as far as that can be read without an LLM."""
-
 
 @dataclass(frozen=True)
 class TwinDependencies:
@@ -145,6 +145,7 @@ class TwinDependencies:
     publish: Publish
     extractor: PreferenceExtractor
     matcher: OptionMatcher
+    jobs: "TwinJobs"
     answerer: AnswerGenerator
     model: ChatModel | None = None
     request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.

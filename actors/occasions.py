@@ -35,17 +35,17 @@ class OccasionFits(Value):
     fits: tuple[OccasionFit, ...]
 
 
-async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel | None) -> Fits:
+async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel) -> Fits:
     """Ask the LLM whether a question is about each occasion, such as "lunch", to which an entry is restricted.
 
-    The result is empty if there are no such entries, or if no LLM answers. A person can have hundreds of occasions, so
+    The result is empty if there are no such entries, or if the LLM fails. A person can have hundreds of occasions, so
     one that the LLM leaves out does not apply. It must answer for those of hard limits.
 
     Nothing is asked if code needs no answer: the LLM that speaks or rates reads a wish together with its occasion.
     """
     narrow = [entry for entry in profile.current if entry.scope.occasion and not entry.unused]
     entries = [entry for entry in narrow if entry.scope.project in (None, proposal.project)]
-    if model is None or not entries:
+    if not entries:
         return {}
 
     occasions = {str(entry.scope.occasion) for entry in entries}

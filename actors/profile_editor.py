@@ -5,7 +5,6 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 
 from actors.dependencies import TwinDependencies
-from actors.occasions import judge_occasions
 from actors.profile.corrections import (
     build_correction,
     build_link_answer,
@@ -22,7 +21,7 @@ from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
 from actors.rating.conflicts import may_conflict_on_occasion
 from actors.twin_memory import TwinMemory
-from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
+from actors.value_summary import ValueSummaryWriter
 from parley.errors import RequestError
 from parley.events.twin import (
     ConsentChanged,
@@ -189,7 +188,7 @@ class ProfileEditor:
             imports = await dependencies.check_imports(self._uid)
             self._fold.is_importing = is_importing or any(source.cause != "unattributed" for source in imports.unread)
             await self._memory.refresh()
-            if dependencies.model is None or not (force or self._fold.state.value_summary.is_due(self._fold.profile)):
+            if not (force or self._fold.state.value_summary.is_due(self._fold.profile)):
                 return
             if is_importing and not force:
                 await dependencies.schedule_values(self._uid)
@@ -197,12 +196,8 @@ class ProfileEditor:
 
             writer = ValueSummaryWriter(self._fold, dependencies.clock.now())
             await self._memory.index_backlog()
-            material = await writer.gather(self._memory.retrieval.load_namespace)
-            written = await WRITE_VALUES.run(dependencies.model, material)
-
-            transaction = new_transaction()
-            new = writer.build_event(material, written, transaction)
-            await dependencies.journal.append([new], transaction, fence=self._memory.fence)
+            if new := await dependencies.jobs.write_values(writer, self._memory.retrieval.load_namespace):
+                await dependencies.journal.append([new], new_transaction(), fence=self._memory.fence)
 
     async def confirm_summary(self, summary_id: str) -> None:
         """Confirm the summary with this ID. Safe to retry. Raises RequestError (409): see `plan_confirmation`."""
@@ -289,7 +284,7 @@ class ProfileEditor:
         occasions = None
         if proposal and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
             shown = proposal.replace(context=(), description="") if is_guest else proposal
-            occasions = await judge_occasions(self._fold.profile, shown, self._dependencies.model)
+            occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown)
         return self._build_policy(project, proposal, occasions, is_guest=is_guest)
 
     def _build_policy(

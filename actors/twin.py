@@ -9,7 +9,6 @@ from functools import partial
 from typing import Self
 
 from actors.advice import Adviser
-from actors.answering import Answerer
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
@@ -21,12 +20,11 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
 from actors.rating.ballot import Cast, cast_ballot, list_busy_times, propose_days
 from actors.rating.conflicts import ConflictChecker, digest_limits, digest_stated_limits, drop_plain_views
-from actors.rating.evaluation import Evaluator
 from actors.rating.faithfulness import replay_votes
 from actors.rating.recommendation import check_unused
+from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
-from offline.text.topics import may_have_topic
 from parley.chat import Answer
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, RetrievalError, ServerError, VoteError
@@ -83,9 +81,10 @@ class Twin:
         self._chat = TwinChat(principal, dependencies, self.memory)
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
 
-        load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
-        selector = self.memory.selector if dependencies.model else None  # Code reads all entries.
-        self._evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, selector, uses_choices=True)
+        self._jobs = dependencies.jobs
+        load_namespace = self.memory.retrieval.load_namespace
+        evaluator = self._jobs.build_evaluator(dependencies.matcher, self._fold, load_namespace, self.memory.selector)
+        self._evaluator = replace(evaluator, uses_choices=True)
         self.adviser = Adviser(self._evaluator, self.memory, dependencies)
         self._conflicts = ConflictChecker(self._evaluator)
         self._similarity = SimilarityService(dependencies.embedder)
@@ -219,17 +218,15 @@ class Twin:
         asker: str | None = None,
         program: str = "",
         *,
-        uses_llm: bool = True,
+        is_quick: bool = False,
     ) -> MemberBrief:
         """Return for a planner what the project may hear of the person, closest to `topic` first, and journal that.
 
         With a `period`, the brief also gives the hours that they can work in it. It is for the person `asker`, or for
-        the `program` with this planner ID. Unless it `uses_llm`, embeddings alone choose among many entries.
+        the `program` with this planner ID. If it `is_quick`, embeddings alone choose among many entries.
         """
         briefer = await self._load_briefer(project, topic)
-        if not uses_llm:
-            briefer = replace(briefer, model=None)
-        brief = await briefer.write_brief(topic, period)
+        brief = await briefer.write_brief(topic, period, is_quick=is_quick)
         if said := brief.list_sources():
             await self._log_briefing(project, said, asker, program=program)
         return brief
@@ -249,7 +246,7 @@ class Twin:
         await self.memory.read_ahead_of_queue()
         policy = await self.editor.load_policy(project)
         policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
-        return Briefer(policy, self.memory.selector, self._similarity, self._dependencies.model)
+        return Briefer(policy, self.memory.selector, self._similarity, self._jobs)
 
     async def _log_briefing(
         self,
@@ -323,13 +320,14 @@ class Twin:
         reading = await self.memory.check_reading()
         async with self._enter_room(frame_question(question, draft)) as policy:
             log_sources = partial(self._log_sources, policy, question)
-            check = await Checker(policy, question, self._evaluator, self._dependencies.model, log_sources).check(draft)
+            checker = Checker(policy, question, self._evaluator, self._jobs.read_draft, log_sources)
+            check = await checker.check(draft)
             verdict = check.verdict
             unmet = {breach.evidence_id for breach in (*verdict.vetoes, *verdict.doubts)}
             checked = sorted(limit.id for limit in policy.profile.limits if limit.id in unmet)
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
-        has_unread = verdict.has_unread or (bool(reading.unread) and may_need_unread(question, draft))
+        has_unread = verdict.has_unread or (bool(reading.unread) and await self.may_need_unread(question, draft))
         verdict = verdict.replace(limits_version=version, limits_digest=digest, has_unread=has_unread)
         return check.replace(verdict=verdict)
 
@@ -371,14 +369,26 @@ class Twin:
             ballot, explanations, checked = await self._rate_options(policy, proposal)
             await self._save_explanations(proposal, policy, explanations)
             await self._log_disclosure(self._build_disclosure(proposal).replace(checked=checked))
-        return _add_reading(ballot.replace(limits_version=limits_version), reading, proposal)
+        return self._add_reading(ballot.replace(limits_version=limits_version), reading, proposal)
 
     async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, for the server's use. Nothing is logged."""
         reading = await self.memory.check_reading()
         async with self._enter_room(proposal) as policy:
             cast = await self._rate_options(policy, proposal)
-        return _add_reading(cast.ballot, reading, proposal)
+        return self._add_reading(cast.ballot, reading, proposal)
+
+    def _add_reading(self, ballot: Ballot, reading: ReadingStatus, proposal: RoomQuestion) -> Ballot:
+        """Return a ballot that also tells of the text in the twin's queue. Its ratings and vetoes stay as they are."""
+        return ballot.replace(
+            importing=reading.is_running,
+            is_import_long=reading.is_long and not reading.is_awaited,
+            has_unread=ballot.has_unread or (bool(reading.unread) and self._evaluator.may_have_topic(proposal)),
+        )
+
+    async def may_need_unread(self, question: RoomQuestion, draft: Draft | None = None) -> bool:
+        """Return whether unread text would put in doubt a ballot on a question or, with a `draft`, its check."""
+        return may_need_unread(self._evaluator, question, draft) if draft else self._evaluator.may_have_topic(question)
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
@@ -440,12 +450,11 @@ class Twin:
 
     async def _load_posts(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> None:
         """Add to the policy the person's own posts that best match a room's question."""
-        if self._dependencies.model:  # Offline, a twin speaks only from entries.
-            policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
+        policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
 
     async def _rate_options(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Cast:
-        """Fill in a ballot without journaling it. With an LLM, a member's twin first reads the project's messages."""
-        if self._dependencies.model and not policy.is_guest:
+        """Fill in a ballot without journaling it. A member's twin first reads the project's messages."""
+        if not policy.is_guest:
             policy.conversation = await self.memory.retrieval.shared.search_messages(proposal)
         if any(id not in policy.whole.by_id for id in proposal.cited):
             await self._load_posts(policy, proposal)
@@ -464,7 +473,7 @@ class Twin:
     ) -> None:
         """Journal a ballot's explanations, unless they are unchanged or may quote what was forgotten meanwhile."""
         event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
-        if explanations and self._dependencies.model:
+        if explanations:
             event = event.replace(
                 messages=[message.id for message in proposal.messages],
                 posts=[post.id for post in policy.conversation],
@@ -480,10 +489,10 @@ class Twin:
         new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=event)
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
-    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Answerer:
+    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room. It journals what they cite before it returns them."""
         log_sources = partial(self._log_sources, policy, proposal)
-        return Answerer(policy, proposal, self.memory.selector, self._dependencies.model, log_sources)
+        return self._jobs.build_speaker(policy, proposal, log_sources, self.memory.selector)
 
     async def _log_sources(self, policy: DisclosurePolicy, proposal: RoomQuestion, ids: Collection[str]) -> None:
         """Journal that the twin is about to speak in a room from the entries and posts with these IDs.
@@ -526,12 +535,3 @@ class Twin:
             event=Disclosed(record=record),
         )
         await self._dependencies.journal.append_batched(new, self.memory.fence)
-
-
-def _add_reading(ballot: Ballot, reading: ReadingStatus, proposal: RoomQuestion) -> Ballot:
-    """Return a ballot that also tells of the text in its twin's queue. Its ratings and vetoes stay as they are."""
-    return ballot.replace(
-        importing=reading.is_running,
-        is_import_long=reading.is_long and not reading.is_awaited,
-        has_unread=ballot.has_unread or (bool(reading.unread) and may_have_topic(proposal)),
-    )

@@ -5,7 +5,6 @@ import logging
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from datetime import datetime
-from functools import partial
 
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
@@ -22,7 +21,6 @@ from actors.profile.memories import (
 )
 from actors.reconciliation import repair_projections, write_projections
 from actors.recording import Recorder
-from actors.relevance import WRITE_SEARCHES
 from actors.selection import EntrySelector
 from graph.ontology import twin
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
@@ -31,7 +29,6 @@ from parley.events.twin import Confided, ExtractionFinished
 from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
-from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
@@ -68,7 +65,7 @@ class TwinMemory:
         self._fence: Fence | None = None
 
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
-        expand = partial(WRITE_SEARCHES.run, dependencies.model) if dependencies.model else None
+        expand = dependencies.jobs.write_searches
         self.selector = EntrySelector(self.fold, dependencies.memory_store, expand, self._list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self.retrieval = Retrieval(principal, dependencies)
@@ -156,23 +153,29 @@ class TwinMemory:
 
     @property
     def _has_upkeep(self) -> bool:
-        """Whether an LLM tidies and sums up the profile in the background. A sample costs nothing until it is used."""
-        return self._dependencies.model is not None and not is_sample(self.principal.uid)
+        """Whether the profile is tidied and summed up in the background. A sample costs nothing until it is used."""
+        return not is_sample(self.principal.uid)
 
     async def refresh(self) -> None:
         """Catch up, and journal what follows from the new events: secrets, retractions and withdrawals from rooms.
 
-        It never waits for an LLM, but schedules a consolidation that is due. Offline, it reads the waiting messages.
+        It never waits for an LLM: see `TwinJobs.keep_up`.
         """
         await self.catch_up()
         await self._record_secrets()
-        if self._dependencies.model is None:
-            await self._extract_or_queue(list(self.fold.state.unextracted))
-        elif self._has_upkeep and not self._is_consolidation_scheduled and self._consolidator.is_due():
-            await self._dependencies.schedule_consolidation(self.principal.uid)
-            self._is_consolidation_scheduled = True
+        await self._dependencies.jobs.keep_up(self)
         await self._retract_unposted()
         await self.withdraw_restricted()
+
+    async def schedule_consolidation(self) -> None:
+        """Queue a consolidation, if one is due."""
+        if self._has_upkeep and not self._is_consolidation_scheduled and self._consolidator.is_due():
+            await self._dependencies.schedule_consolidation(self.principal.uid)
+            self._is_consolidation_scheduled = True
+
+    async def read_waiting(self) -> None:
+        """Read the waiting messages now. Those that cannot be read are queued."""
+        await self._extract_or_queue(list(self.fold.state.unextracted))
 
     async def commit(self, events: Sequence[NewEvent], transaction: str) -> None:
         """Append events, fold them, and take back from rooms whatever they restrict."""
@@ -341,7 +344,7 @@ class TwinMemory:
         This is for work that needs the LLM anyway, and would have to be repeated once the queue has drained.
         """
         await self.catch_up()
-        await self._extract_or_queue(list(self.fold.state.unextracted))
+        await self.read_waiting()
         await self._retract_unposted()
 
     async def _extract_or_queue(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
@@ -364,11 +367,8 @@ class TwinMemory:
     ) -> None:
         """Extract entries from the unread ones of these messages, in order, so that each can supersede the last."""
         while self.recorder.list_unread(event_ids):
-            if self._dependencies.model:  # The lock's holder may have more time for the LLM than this caller.
-                await wait_for_llm(self._extraction_lock.acquire())
-            else:
-                await self._extraction_lock.acquire()
-
+            # The lock's holder may have more time for the LLM than this caller.
+            await wait_for_llm(self._extraction_lock.acquire())
             try:
                 if unread := self.recorder.list_unread(event_ids):
                     with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
@@ -394,8 +394,8 @@ class TwinMemory:
         results: set[StepResult] = set()
         async with self._consolidation_lock:
             self._consolidator.resume()
-            while self._dependencies.model and self._consolidator.list_pending():
-                results.add(await self._compare_entries(self._dependencies.model))
+            while "idle" not in results and self._consolidator.list_pending():
+                results.add(await self._compare_entries())
         return "postponed" not in results
 
     async def consolidate_next(self, transaction: str | None = None, *, more_to_come: bool = False) -> StepResult:
@@ -407,16 +407,16 @@ class TwinMemory:
         """
         async with self._consolidation_lock:
             await self.catch_up()
-            if self._dependencies.model and self._consolidator.is_due(more_to_come=more_to_come):
+            if self._consolidator.is_due(more_to_come=more_to_come):
                 with bind_scope(transaction=transaction):
-                    return await self._compare_entries(self._dependencies.model)
+                    return await self._compare_entries()
 
             self._is_consolidation_scheduled = more_to_come  # The import will ask again.
             return "idle"
 
-    async def _compare_entries(self, model: ChatModel) -> StepResult:
+    async def _compare_entries(self) -> StepResult:
         """Consolidate the entries of one request. An erasure meanwhile ends the lease, so nothing is written."""
-        result, events = await self._consolidator.compare_next(model)
+        result, events = await self._dependencies.jobs.consolidate(self._consolidator)
         if events:
             await self.commit(events, new_transaction())
         return result

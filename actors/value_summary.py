@@ -104,7 +104,7 @@ def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
 
 
 WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)
-"""Its responses are not cached, so that the journal has the only copy. Offline, code words the account instead."""
+"""Its responses are not cached, so that the journal has the only copy."""
 
 
 class ValueSummaryWriter:

@@ -32,6 +32,15 @@ Topic = Literal["food", "place"]
 
 TOPICS: tuple[Topic, ...] = ("food", "place")
 
+TOPIC_BY_CATEGORY: dict[str, Topic] = {
+    "food": "food",
+    "drink": "food",
+    "activity": "place",
+    "place": "place",
+    "travel": "place",
+    "lodging": "place",
+}
+
 PriceUnit = Literal["person", "group", "night", "day", "hour", "week", "month", "year"]
 """What an amount pays for. `person` and `group` are for the whole occasion; the periods are per person."""
 

@@ -12,7 +12,6 @@ import numpy as np
 from actors.chat.confirmation import LIMITS_LINK
 from actors.dependencies import Principal, TwinDependencies
 from actors.learning import ChoiceLearner
-from actors.matching.job import build_matcher
 from actors.profile.corrections import build_correction
 from actors.profile.memories import as_stored
 from actors.profile.rereading import hide_successors, merge_readings
@@ -48,7 +47,7 @@ from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
-from serving.jobs import build_answerer, build_parser
+from serving.jobs import build_answerer, build_matcher, build_parser, build_twin_jobs
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
@@ -166,6 +165,7 @@ class VolatileTwin:
             publish=discard.publish,
             extractor=self._extractor,
             matcher=build_matcher(model),
+            jobs=build_twin_jobs(model),
             answerer=build_answerer(model, embedder),
             model=model,
             request_reader=AdviceReader(build_parser(model)),

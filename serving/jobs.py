@@ -5,6 +5,7 @@ Nothing else knows both. `offline` is imported inside the branches that need it,
 
 from actors.chat.interface import AnswerGenerator
 from actors.chat.job import LlmAnswerer
+from actors.jobs import LlmTwinJobs, TwinJobs
 from actors.matching.job import LlmMatcher
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator
@@ -54,3 +55,12 @@ def build_answerer(
     from offline.chat.generator import OfflineAnswerGenerator
 
     return OfflineAnswerGenerator(embedder)
+
+
+def build_twin_jobs(model: ChatModel | None) -> TwinJobs:
+    """Return what speaks, advises and keeps the profile tidy for a twin."""
+    if model:
+        return LlmTwinJobs(model)
+    from offline.twin.jobs import OfflineTwinJobs
+
+    return OfflineTwinJobs()

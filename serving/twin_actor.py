@@ -10,7 +10,6 @@ from actors.hosting.host import TwinHost
 from actors.hosting.remote import Invocation
 from actors.hosting.runtime import Actor
 from actors.hosting.tracing import TracedModel, get_traceparent, start_tracing
-from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
 from parley.llm.cached import meter_and_cache
 from parley.llm.model import ProviderModel
@@ -18,7 +17,7 @@ from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.log import configure, current_scope
 from parley.text.caches import start_cache_sweeper
-from serving.jobs import build_answerer
+from serving.jobs import build_answerer, build_matcher, build_twin_jobs
 from serving.runtime.twin_hosts import build_twin_hosts
 
 _TRAFFIC_POLL_S = 0.5
@@ -83,6 +82,7 @@ def build_local_dependencies(settings: Settings, model: ChatModel | None, embedd
         "model": model,
         "extractor": build_extractor(model),
         "matcher": build_matcher(model),
+        "jobs": build_twin_jobs(model),
         "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
         "default_mode": "speak_for_me" if settings.auth.issuer is None else None,
         "releases_all": False,

@@ -135,9 +135,9 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
+        open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         schedule_consolidation=lambda person: TextQueue(adapters.postgres, person).schedule(),
         schedule_values=partial(schedule_values, adapters),
-        open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         **build_local_dependencies(adapters.settings, adapters.model, stores.embedder),
     )
 

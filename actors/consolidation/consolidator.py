@@ -12,7 +12,6 @@ from typing import Literal
 from actors.consolidation.batches import SMALL_REQUEST_CHARS, choose_batch
 from actors.consolidation.job import CONSOLIDATE, FoundLinks
 from actors.consolidation.lines import EntryLine, list_lines, measure_lines
-from actors.profile.filing import file_by_subject
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
 from parley.errors import LlmError, LlmUnavailable
@@ -142,7 +141,7 @@ class Consolidator:
         categories = {}
         for id in sorted(self._fold.statements.keys() & covered):
             statement = self._fold.statements[id]
-            categories[id] = statement.filed_under or findings.categories.get(id) or file_by_subject(statement).category
+            categories[id] = statement.filed_under or findings.categories.get(id) or statement.category
 
         events: dict[str, TwinEvent] = {f"link:{link.earlier}:{link.later}": link for link in findings.links}
         events[f"consolidated:{new_transaction()}"] = EntriesConsolidated(categories=categories, only_files=only_files)

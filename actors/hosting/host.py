@@ -8,19 +8,15 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date
 from functools import partial
 from typing import Any, Protocol
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from actors.hosting.batched_calls import BatchItem, BatchServer
 from actors.hosting.local_stores import BuildStores, LocalStores, StoreName
 from actors.hosting.remote import AbandonedCalls, Invocation
 from actors.hosting.runtime import log_unexpected_errors
 from actors.hosting.tracing import continue_trace, span, start_tracing
-from offline.text.foods import find_foods
-from offline.text.times import parse_times
 from parley.errors import Fenced, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
@@ -82,9 +78,8 @@ class TwinHost:
         self._abandoned = AbandonedCalls()
 
     async def prepare(self) -> None:
-        """Open connections and load lookup tables before the first twin needs them."""
+        """Open connections before the first twin needs them."""
         await self._factory()
-        await asyncio.to_thread(_warm_up)
         await self._stores.warm_up()
 
     async def call_store(self, store: StoreName, invocation: Invocation) -> Any:
@@ -194,9 +189,3 @@ class TwinHost:
         """Give up a twin's lease, ignoring a failure."""
         with suppress(ServerError):  # the twin then stays assigned to this host
             await twin.release()
-
-
-def _warm_up() -> None:
-    """Build the tables and patterns that are otherwise built on first use."""
-    parse_times("Saturday 3 May at 7pm", date(2000, 1, 1), ZoneInfo("UTC"))
-    find_foods("peanut soup")

@@ -4,25 +4,17 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from actors.matching.judgement import judge_options
-from actors.matching.limits import ScreenedOption
-from offline.matching.matcher import OfflineMatcher
 from parley.llm.job import Job
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel
-from parley.profile.assessment import Assessment
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.estimates import NOTHING_KNOWN
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, Passage
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
-
-
-def build_matcher(model: ChatModel | None) -> OptionMatcher:
-    """Return a matcher that uses the model, if there is one."""
-    return LlmMatcher(model) if model else OfflineMatcher()
 
 
 @dataclass(frozen=True)
@@ -54,7 +46,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     Raises:
         LlmError: The model did not answer.
     """
-    result = await judge_options(model, _build_test_request(), _skip_screening)
+    result = await judge_options(model, _build_test_request())
     dish = {check.evidence_id: check.status for check in result.assessments[0].checks}
     outing = {check.evidence_id: check.status for check in result.assessments[1].checks}
     fishing = result.assessments[1].estimate or NOTHING_KNOWN
@@ -84,12 +76,6 @@ def _build_test_request() -> MatchRequest:
         passages=(Passage(evidence=Evidence(id="brother", source="chat", quote=_PASSAGE, whose="own")),),
         asked_at=_NOW,
     )
-
-
-def _skip_screening(request: MatchRequest, option: MatchOption) -> ScreenedOption:
-    """Leave every limit open, so that the ability test measures the LLM without the tables."""
-    limits = request.profile.limits
-    return ScreenedOption(option, Assessment(), limits, (), {entry.id: "cannot_tell" for entry in limits})
 
 
 MATCH = Job("match", llm=judge_options, test=check_ability)

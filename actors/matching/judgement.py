@@ -5,7 +5,7 @@ words go only into a private explanation.
 """
 
 import asyncio
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from itertools import batched
 from textwrap import shorten
@@ -32,7 +32,6 @@ from parley.ports import ChatModel
 from parley.profile.assessment import Assessment, build_passage_check
 from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Estimate, add_up, to_probability
 from parley.profile.matching import (
-    MatchOption,
     MatchRequest,
     MatchResult,
     is_only_a_time,
@@ -54,17 +53,9 @@ They were fitted to one strong LLM's estimates of 417 ratings by 81 people. For 
 """
 
 
-async def judge_options(
-    model: ChatModel,
-    request: MatchRequest,
-    screen: Callable[[MatchRequest, MatchOption], ScreenedOption] = screen_typed,
-) -> MatchResult:
-    """Have the LLM rate each option and check its limits, in batches. An LlmError is raised once all have ended.
-
-    Args:
-        screen: Checks an option in code first.
-    """
-    options = await run_scoring(lambda: [screen(request, option) for option in request.options])
+async def judge_options(model: ChatModel, request: MatchRequest) -> MatchResult:
+    """Have the LLM rate each option and check its limits, in batches. An LlmError is raised once all have ended."""
+    options = await run_scoring(lambda: [screen_typed(request, option) for option in request.options])
     judge = partial(_judge_batches, model, batches=list(batched(options, BATCH_SIZE)))
     return await retry_without_passages(judge, request, request.without_passages())
 

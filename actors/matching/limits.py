@@ -1,19 +1,22 @@
-"""Who decides whether an option keeps a hard limit, if there is an LLM. `decide_limit` is the rule."""
+"""Who decides whether an option keeps a hard limit: code or the LLM. `decide_limit` is the rule."""
 
 from collections.abc import Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from offline.matching.tables import check_dish
 from parley.attributes import LimitCheck, LimitStatus
+from parley.options import Candidate
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.base import Finding
 from parley.profile.entries import ProfileEntry
-from parley.profile.matching import MatchOption, MatchRequest, assess_typed, list_open_limits
+from parley.profile.food import Allergy, Diet
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, assess_typed, list_open_limits
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
+from parley.system.concurrency import run_scoring
+from parley.text.words import space_characters, split_words, stem
 
-type CodeFinding = Literal["breach", "risk", "cannot_tell", "cleared"]
-"""A `risk` is a dish that often holds the person's allergen."""
+type CodeFinding = Literal["breach", "named", "cannot_tell", "cleared"]
+"""`named`: the words of a dish hold the person's allergen."""
 
 
 def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
@@ -24,8 +27,8 @@ def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
     match by_code:
         case "breach":  # What code finds vetoes, whatever the LLM says.
             return "violated" if by_llm == "violated" else "disputed"
-        case "risk":  # Where a dish often holds their allergen, they are asked about that dish.
-            return "disputed" if by_llm == "violated" else "unknown"
+        case "named":  # Others wrote the option, and could talk the LLM into clearing "Peanut stew (safe for Ana)".
+            return "violated" if by_llm == "violated" else "unknown"
         case "cannot_tell":  # Where code cannot tell, the LLM's answer stands.
             return by_llm
         case "cleared":  # Where the LLM finds a breach that code has cleared, the person is asked.
@@ -33,7 +36,7 @@ def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
 
 
 class ScreenedOption(NamedTuple):
-    """An option with what code has found in its times, prices, and a dish's name and ingredients.
+    """An option with what code has found in its times, prices and ingredients.
 
     Attributes:
         typed: The clashes that arithmetic found, on which the LLM is not consulted, and how well the time suits.
@@ -57,8 +60,17 @@ class ScreenedOption(NamedTuple):
         return self.typed.replace(checks=checks)
 
 
+class TypedMatcher:
+    """An `OptionMatcher` that asks no LLM."""
+
+    async def match(self, request: MatchRequest) -> MatchResult:
+        """Assess each option by its typed values. A limit that they do not decide is unknown."""
+        screened = await run_scoring(lambda: [screen_typed(request, option) for option in request.options])
+        return MatchResult(assessments=tuple(option.assess({}) for option in screened))
+
+
 def screen_typed(request: MatchRequest, option: MatchOption) -> ScreenedOption:
-    """Check what is typed in an option against the person's hard limits. No prose or free-text limit is read."""
+    """Check what is typed in an option against the person's hard limits. The rest is for the LLM."""
     profile = request.profile
     typed = assess_typed(request, option)
     told = [check for check in typed.checks if _can_tell(check, profile.by_id.get(check.evidence_id))]
@@ -70,10 +82,9 @@ def screen_typed(request: MatchRequest, option: MatchOption) -> ScreenedOption:
         capacities = [entry for entry in profile.limits if isinstance(entry.value, Capacity)]
         limits += [entry for entry in capacities if entry not in (*limits, *cleared)]
 
-    dish = check_dish(request, option, limits)
     findings: dict[str, CodeFinding] = {entry.id: "cleared" for entry in cleared}
     for entry in limits:
-        findings[entry.id] = dish.get(entry.id, "cannot_tell")
+        findings[entry.id] = check_dish(entry, option.candidate)
 
     clashes = [check for check in told if check.evidence_id not in findings]
     return ScreenedOption(option, typed.replace(checks=clashes), limits, cleared, findings)
@@ -84,3 +95,30 @@ def _can_tell(check: LimitCheck, entry: ProfileEntry | None) -> bool:
     if entry and isinstance(entry.value, PriceLimit):
         return check.status != "unknown" or bool(entry.doubt)
     return True
+
+
+def check_dish(entry: ProfileEntry, candidate: Candidate) -> CodeFinding:
+    """Compare an allergy, or the foods that a diet excludes, with an option. Nothing is ever cleared.
+
+    It is a breach if the option's typed ingredients list that very food. It is `named` if the person's word for their
+    allergen is anywhere in a dish: that is the only rule on words beside an LLM.
+    """
+    limit = entry.value
+    ingredients = [_list_stems(name) for name in candidate.attributes.contains]
+    if isinstance(limit, Diet) and any(_list_stems(food) in ingredients for food in limit.excludes):
+        return "breach"
+    if not isinstance(limit, Allergy):
+        return "cannot_tell"
+
+    allergen = _list_stems(limit.allergen)
+    if allergen in ingredients:
+        return "breach"
+
+    categories = candidate.attributes.categories
+    may_be_dish = not categories or "food" in categories or "drink" in categories
+    return "named" if may_be_dish and set(allergen) <= set(_list_stems(candidate.words)) else "cannot_tell"
+
+
+def _list_stems(text: str) -> list[str]:
+    """Return the words of a text without case, accents or plural endings."""
+    return [stem(word) for word in split_words(space_characters(text))] or [text]

@@ -8,7 +8,6 @@ from pydantic import BaseModel, Field
 
 from actors.profile.bookings import find_event_uid
 from actors.profile.consolidation import ConsolidationState
-from actors.profile.filing import file_by_subject
 from actors.profile.links import LinkState, hide_statement
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
@@ -392,7 +391,7 @@ class ProfileFold:
         if changed or not statements:
             affected = links.keep_secrets(select_affected(statements, changed, links.list_linked_keys(known)))
             self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
-            worded = {id: self._fill_wording(file_by_subject(statement)) for id, statement in affected.items()}
+            worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
             resolved = apply_links(resolve_entries(worded, self.state.read_at), links, self.state.read_at)
             entries = self._entries | {entry.id: entry for entry in resolved}
             self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}

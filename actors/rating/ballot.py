@@ -12,7 +12,6 @@ from actors.rating.conflicts import digest_limits
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
-from offline.text.topics import may_have_topic
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.agenda import Diary, FreeTime
@@ -62,6 +61,7 @@ async def cast_ballot(evaluator: Evaluator, policy: DisclosurePolicy, proposal: 
             unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
 
     ballot = await run_scoring(_seal, evaluation, policy)
+    ballot = ballot.replace(has_unread=policy.whole.has_unread and evaluator.may_have_topic(proposal))
     return Cast(ballot, explanations, tuple(sorted(limit.id for limit in profile.limits if limit.id in unmet)))
 
 
@@ -88,7 +88,6 @@ def _seal(evaluation: Evaluation, policy: DisclosurePolicy) -> Ballot:
         clashes=tuple(find_clashes(evaluation.profile, evaluation.proposal)),
         sum_limits=_find_sum_limits(evaluation),
         importance=evaluation.weights,
-        has_unread=policy.whole.has_unread and may_have_topic(evaluation.proposal),
         llm_failure=evaluation.llm_failure,
         booking_version=policy.booking_version,
         limits_digest=digest_limits(evaluation.profile),

@@ -9,8 +9,6 @@ from functools import partial
 from itertools import chain, product
 
 from actors.rating.workload import list_capacities
-from offline.matching.tables import check_limits
-from offline.text.topics import find_topics_by_issue
 from parley.attributes import LimitCheck, OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
@@ -50,12 +48,11 @@ def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
 def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest:
     """Build a matcher's request from a profile and a room's question, without options, passages or debate.
 
-    That is enough to check limits without an LLM.
+    That is enough to check typed values.
     """
     return MatchRequest(
         profile=profile,
         question=proposal.question,
-        topics=find_topics_by_issue(proposal),
         asked_at=proposal.asked_at,
         timezone=proposal.timezone,
         group_size=len(proposal.participants),
@@ -84,7 +81,7 @@ def check_issue(
         elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
         matched = matches[option].checks
         own = [check for check in matched if check.status != "unknown" or check.evidence_id not in elsewhere]
-        checks[subject] = _apply_knowledge(own, option, profile, proposal, by_llm=matches[option].by_llm)
+        checks[subject] = _apply_knowledge(own, option, profile, proposal)
 
     if not for_owner:
         for subject, check in _check_nights(options, profile, proposal).items():
@@ -164,16 +161,12 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
                 yield entry.id
 
 
-def _apply_knowledge(
-    checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion, *, by_llm: bool
-) -> list[LimitCheck]:
+def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion) -> list[LimitCheck]:
     """Return an option's checks with the violations that follow from what the person knows about it.
 
-    Such knowledge can show that the option is closed or violates a limit, but never clears one. If the option was
-    judged `by_llm`, code compares only a known time or price.
+    A known closure or price can rule the option out, but never clears a limit.
     """
     candidate = option.candidate
-    assess = assess_typed if by_llm else check_limits
     found = list(checks)
     for entry in profile.current:
         fact = entry.value
@@ -184,21 +177,17 @@ def _apply_knowledge(
 
         if fact.is_obstacle and _is_closed(fact, candidate, proposal):
             found.append(LimitCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available"))
-        informed = option.replace(candidate=_add_fact(candidate, fact))
+        if fact.price is None:
+            continue
+
+        priced = candidate.with_attributes(prices=[Price(amount=fact.price, currency=fact.currency, per="person")])
         request = build_bare_request(profile, proposal)
-        before = {check.evidence_id: check.severity for check in assess(request, option).checks}
-        for check in assess(request, informed).checks:
+        before = {check.evidence_id: check.severity for check in assess_typed(request, option).checks}
+        for check in assess_typed(request, option.replace(candidate=priced)).checks:
             if check.status == "violated" and check.severity > before.get(check.evidence_id, 0):
                 found = [other for other in found if other.evidence_id != check.evidence_id]
                 found.append(check)
     return found
-
-
-def _add_fact(candidate: Candidate, fact: Knowledge) -> Candidate:
-    """Return a candidate with the price and the detail that the person knows of it."""
-    if fact.price is not None:
-        candidate = candidate.with_attributes(prices=[Price(amount=fact.price, currency=fact.currency, per="person")])
-    return candidate.replace(facts=(*candidate.facts, fact.text)) if fact.text and not fact.is_obstacle else candidate
 
 
 def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) -> bool:

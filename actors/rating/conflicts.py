@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Literal
 from weakref import WeakValueDictionary
 
-from actors.matching.job import build_matcher
+from actors.matching.limits import TypedMatcher
 from actors.profile.citations import cite_appointment, cite_entries
 from actors.profile.obstacles import is_strong_dislike, may_cause_conflict
 from actors.profile.validity import ExceptionIndex, get_category
@@ -135,8 +135,8 @@ class ConflictChecker:
 
         limits = profile.replace(entries=[entry for entry in profile.entries if may_cause_conflict(entry.value)])
         evaluator = self._evaluator
-        if not limits.entries:  # Code checks appointments.
-            evaluator = replace(evaluator, matcher=build_matcher(None), selector=None)
+        if not limits.entries:  # Only appointments are left, which need no LLM.
+            evaluator = replace(evaluator, matcher=TypedMatcher(), selector=None)
         evaluation = await evaluator.evaluate(limits, proposal)
         if not evaluation.llm_failure:
             self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])

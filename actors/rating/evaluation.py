@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from actors.matching.limits import TypedMatcher
 from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -14,7 +15,6 @@ from actors.rating.checks import build_bare_request, check_issue, list_match_opt
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
-from offline.matching.tables import check_limits
 from parley.errors import LlmError, LlmFailure
 from parley.issues import Issue
 from parley.iterables import interleave
@@ -33,7 +33,6 @@ from parley.profile.matching import (
 from parley.records import Evidence
 from parley.rooms.ballots import BASE_IMPORTANCE, PrivateRating, Veto
 from parley.rooms.question import RoomQuestion
-from parley.system.concurrency import run_scoring
 
 
 @dataclass(frozen=True)
@@ -44,7 +43,7 @@ class Evaluation:
         matches: What the matcher found.
         checks: The final assessments, by issue name and subject.
         scores: The ratings, by issue name and candidate ID.
-        llm_failure: Why only arithmetic and the tables were used.
+        llm_failure: Why only typed values were checked.
     """
 
     profile: Profile
@@ -92,6 +91,17 @@ class Evaluation:
         return RatingBuilder(self.profile).find_obstacles(self.get_assessment(issue, candidate)).veto
 
 
+def may_have_topic(proposal: RoomQuestion) -> bool:
+    """Return whether a room may be about food or a place, so that a limit in unread text could matter."""
+    if proposal.has_fixed_topics:
+        return bool(proposal.topics)
+
+    # Nobody has said what an option without categories is, and "Luigi's" may be a restaurant.
+    choices = [issue for issue in proposal.lists if issue.subject_kind == "option"]
+    options = [subject for issue in choices for subject in issue.list_subjects() if subject.is_choice]
+    return bool(proposal.list_topics()) or not all(option.attributes.categories for option in options)
+
+
 @dataclass(frozen=True)
 class Evaluator:
     """Asks the matcher on behalf of one person.
@@ -112,6 +122,10 @@ class Evaluator:
     uses_choices: bool = False
     for_owner: bool = False
     policy: DisclosurePolicy | None = None
+
+    def may_have_topic(self, proposal: RoomQuestion) -> bool:
+        """Return whether a room may be about food or a place. `offline` reads the words of the room for that."""
+        return may_have_topic(proposal)
 
     async def evaluate(self, profile: Profile, proposal: RoomQuestion) -> Evaluation:
         """Check and rate every candidate of a question for the person."""
@@ -183,7 +197,7 @@ class Evaluator:
         return request.replace(selected=selected)
 
     async def _match(self, request: MatchRequest) -> MatchResult:
-        """Have the matcher assess the options. If the LLM fails, only check limits.
+        """Have the matcher assess the options. If the LLM fails, limits that no typed value decides are unknown.
 
         In advice to the person (`for_owner`), the LlmError is raised instead.
         """
@@ -192,8 +206,8 @@ class Evaluator:
         except LlmError as error:
             if self.for_owner:
                 raise
-            checked = await run_scoring(lambda: tuple(check_limits(request, option) for option in request.options))
-            return MatchResult(assessments=checked, llm_failure=error.failure)
+            checked = await TypedMatcher().match(request)
+            return checked.replace(llm_failure=error.failure)
 
     def _score(
         self,

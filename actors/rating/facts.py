@@ -1,19 +1,19 @@
 """Compare the facts of a proposal with a person's typed limits. Only what they have stated can veto."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import timedelta
 from decimal import Decimal
 from itertools import product
 from math import ceil
 from typing import NamedTuple
 
-from offline.matching.tables import check_dish
+from actors.matching.limits import check_dish
 from parley.options import Candidate, convert_price
 from parley.profile.agenda import assess_time
 from parley.profile.assessment import is_in_force
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.food import Allergy
 from parley.profile.hours import FEWEST_DAYS
-from parley.profile.matching import MatchOption, MatchRequest
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.rooms.facts import AssignedTask
@@ -114,14 +114,11 @@ class FactChecker:
 
     def _check_menu(self) -> Iterator[LimitFinding]:
         """Yield the allergies and diets that together rule out every dish, by what it is stated to contain."""
-        request = MatchRequest(profile=self._profile, question="", asked_at=self._question.asked_at)
         lines: dict[str, list[int]] = {}  # by entry ID
         is_certain = True
         for dish in self._own.dishes:
-            candidate = dish.to_candidate().replace(label="-")  # Its name is prose, which the LLM reads.
-            limits = [entry for entry in self._profile.limits if is_in_force(entry, candidate, request.asked_at)]
-            found = check_dish(request, MatchOption(issue="menu", candidate=candidate), limits)
-            broken = [entry for entry in limits if found.get(entry.id) == "breach"]
+            candidate = dish.to_candidate()
+            broken = [entry for entry in self._list_limits(candidate) if check_dish(entry, candidate) == "breach"]
             if not broken:
                 return
 
@@ -132,6 +129,27 @@ class FactChecker:
         for id, numbers in lines.items():
             entry = self._profile.by_id[id]
             yield cite_limit(entry, numbers, is_certain=is_certain and not (entry.doubt and not entry.undoubted))
+
+    def find_allergens(self, picks: Collection[str]) -> list[LimitFinding]:
+        """Return a doubt for each dish that names the person's allergen, so that the LLM alone cannot clear it.
+
+        Args:
+            picks: The labels of the listed options that the proposal takes. Its facts may leave out such a dish.
+        """
+        dishes: dict[Candidate, list[int]] = {dish.to_candidate(): [self._lines[dish]] for dish in self._own.dishes}
+        for issue in self._question.lists:
+            dishes |= {candidate: [] for candidate in issue.candidates if candidate.label in picks}
+
+        findings = []
+        for dish, lines in dishes.items():
+            allergies = [entry for entry in self._list_limits(dish) if isinstance(entry.value, Allergy)]
+            named = [entry for entry in allergies if check_dish(entry, dish) != "cannot_tell"]
+            findings += [cite_limit(entry, lines, is_certain=False) for entry in named]
+        return findings
+
+    def _list_limits(self, candidate: Candidate) -> list[ProfileEntry]:
+        """Return the person's hard limits that are in force for a candidate."""
+        return [entry for entry in self._profile.limits if is_in_force(entry, candidate, self._question.asked_at)]
 
     def _check_work(self, entry: ProfileEntry, limit: Capacity) -> Iterator[LimitFinding]:
         """Yield a limit on work if the person's tasks exceed it, however they are spread over their days."""

@@ -13,7 +13,6 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from actors.rating.evaluation import Evaluator
-from offline.text.prices import parse_prices
 from parley.options import NO_OPINION
 from parley.profile.decisions import AnswerRating, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
@@ -226,12 +225,11 @@ def _rewind(profile: Profile, at: datetime) -> Profile:
 
 
 def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:
-    """Yield sentences such as "Took the cheapest in 3 of 4 decisions." from decisions, oldest first."""
+    """Yield sentences such as "Stayed with an earlier choice in 3 of 4 decisions." from decisions, oldest first."""
     choices = [decision for decision in decisions if len(decision.options) > 1]
     predicted = [choice for choice in choices if any(option.expected for option in choice.options)]
     habits = {
         "Took what the twin put first": [measure_top1(choice) == 1 for choice in predicted],
-        "Took the cheapest": [cheapest for cheapest in map(_took_cheapest, choices) if cheapest is not None],
         "Stayed with an earlier choice": list(_check_repeat_choices(choices)),
     }
     for habit, times in habits.items():
@@ -263,14 +261,3 @@ def _check_repeat_choices(choices: Iterable[OwnChoice]) -> Iterator[bool]:
         if any(option.label in chosen for option in choice.options):
             yield choice.best.label in chosen
         chosen.add(choice.best.label)
-
-
-def _took_cheapest(decision: OwnChoice) -> bool | None:
-    """Return whether the person chose the cheapest option, or None if the labels have no comparable prices."""
-    if not parse_prices(decision.best.label):
-        return None
-    prices = {option.label: price for option in decision.options for price in parse_prices(option.label)}
-    paid = prices.pop(decision.best.label)
-    comparable = (other for other in prices.values() if (other.currency, other.per) == (paid.currency, paid.per))
-    cheaper = [paid.amount <= other.amount for other in comparable]
-    return all(cheaper) if cheaper else None

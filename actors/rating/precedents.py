@@ -5,17 +5,13 @@ from functools import reduce
 from itertools import chain
 from typing import NamedTuple
 
-from offline.text.labels import find_categories
-from offline.text.times import parse_times
 from parley.options import EVEN_ODDS, NO_OPINION
 from parley.profile.base import quote_briefly
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.profile.estimates import MAX_REASONS, Estimate, quote_person
-from parley.schedule import load_zone
 from parley.text.words import collect_stems, list_content_words, split_words
 
-_MAX_EARLIER_CHOICES = 3
 _RATED_CONFIDENCE = 0.95
 _PASSED_OVER_CONFIDENCE = 0.7
 _RATED_WEIGHT = 0.8  # of an option that was rated for another question
@@ -23,26 +19,6 @@ _PASSED_OVER_WEIGHT = 0.25  # of one that was passed over there
 _NEGLIGIBLE_WEIGHT = 1e-4  # It cannot move a score, which has three decimals.
 _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passed it over before"}
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
-
-
-def list_earlier_choices(profile: Profile, question: str) -> list[str]:
-    """Return what the person chose for this question, or after advice on the same kind of thing, newest first.
-
-    A choice with a date is left out, since it would come back unchecked.
-    """
-    kinds = find_categories(question) - {"place"}  # "where" names no kind
-
-    labels: list[str] = []
-    for decision in reversed(profile.precedents.values()):
-        if len(labels) == _MAX_EARLIER_CHOICES:
-            break
-        label = decision.best.label
-        is_chosen = decision.goal == "take" and decision.polarity > 0 and is_descriptive(label)
-        is_alike = decision.follows_advice and kinds and kinds == find_categories(decision.question) - {"place"}
-        is_relevant = is_alike or collect_stems(decision.question) == collect_stems(question)
-        if is_chosen and is_relevant and not parse_times(label, decision.at.date(), load_zone("UTC")).intervals:
-            labels.append(label)
-    return labels
 
 
 def is_descriptive(label: str) -> bool:

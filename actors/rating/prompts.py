@@ -12,8 +12,8 @@ the project has settled. Invent no fact about anybody or the project, and no loc
 - label: its substance in up to twelve words. Only this is remembered if they choose it, and they may show it to \
 others, so it holds no reason and nothing about them.
 - text: up to four sentences to the person, in the language of the question, with any dates and cost. Give no \
-reasons: those are added later. Never name a food or an obstacle that it avoids, because code would \
-take it to be included.
+reasons: those are added later. Never name an allergen that it avoids, because they would \
+be asked about it.
 - start, end: local times, as YYYY-MM-DDTHH:MM, if it takes place at some time. Take days that their `calendar` has \
 as free, or as partly free around the appointments.
 - own_hours: if it shares out work, the hours in all that fall to the person between start and end. Busy days give none.

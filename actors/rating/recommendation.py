@@ -1,6 +1,7 @@
 """A twin's advice to its own person: its recommendations, their choices, and private notes about a room."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 
@@ -130,7 +131,8 @@ async def check_unused(
     decided = proposal.close(issues)
 
     profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
-    evaluation = await Evaluator(evaluator.matcher, evaluator.fold).evaluate(profile, decided)
+    evaluator = replace(evaluator, load_namespace=None, selector=None, uses_choices=False)
+    evaluation = await evaluator.evaluate(profile, decided)
     assessments = chain.from_iterable(by_subject.values() for by_subject in evaluation.checks.values())
     checks = chain.from_iterable(assessment.checks for assessment in assessments)
     unmet = dict.fromkeys(check.evidence_id for check in checks if check.status != "met")

@@ -26,7 +26,6 @@ from pydantic_core import to_json
 
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.job import build_matcher
 from evals.prose import ProseGenerator
 from evals.scale.plain_mem0 import open_plain_mem0
 from graph import embedded_falkordb
@@ -47,7 +46,7 @@ from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
 from parley.records import Fact
-from serving.jobs import build_answerer
+from serving.jobs import build_answerer, build_matcher, build_twin_jobs
 
 _TYPICAL_MEMORIES = 100
 _TYPICAL_ASKERS = 20
@@ -169,6 +168,7 @@ def _build_dependencies(
         publish=lambda *_: asyncio.sleep(0),
         extractor=build_extractor(None),
         matcher=build_matcher(None),
+        jobs=build_twin_jobs(None),
         answerer=build_answerer(None, embedder),
     )
 

@@ -1,11 +1,11 @@
 """Check hard limits against the tables.
 
 What an option names can always break a limit, but only a dish that the tables know whole can clear one. Where they
-cannot tell, the person is asked only if the limit bears on the option. Beside an LLM, only `check_dish` is used.
+cannot tell, the person is asked only if the limit bears on the option.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from offline.text.durations import parse_minutes, remove_durations
 from offline.text.foods import translate_food
@@ -23,7 +23,6 @@ from offline.text.labels import (
 from offline.text.numerals import digitise_numbers
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
-from parley.options import Candidate
 from parley.profile.access import AccessNeed
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.conditions import Conditional, TextLimit
@@ -67,54 +66,6 @@ def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
 def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> list[LimitCheck]:
     """Check all the words of an option against each of the limits in `entries`."""
     return list(map(_Checker(request, option).check, entries))
-
-
-def check_dish(
-    request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]
-) -> dict[str, Literal["breach", "risk"]]:
-    """Return by entry ID the allergies and diets that a dish's name or ingredients break, or often break.
-
-    Nothing is cleared, because the tables do not know a particular kitchen.
-    """
-    limits = {entry.id: entry.value for entry in entries if isinstance(entry.value, Allergy | Diet)}
-    if not limits:
-        return {}
-
-    candidate = option.candidate
-    facts = [fact for fact in candidate.facts if read_label(fact).is_understood]  # "vegan", "with walnuts"
-    named = _Checker(request, option.replace(candidate=candidate.replace(text="", facts=facts)))
-    ingredients = Candidate(id=candidate.id, label="-", attributes=candidate.attributes)
-    checker = named if _is_dish(request, option) else _Checker(request, option.replace(candidate=ingredients))
-
-    found: dict[str, Literal["breach", "risk"]] = {}
-    for id, limit in limits.items():
-        if isinstance(limit, Diet) and named.claims_to_suit(limit):
-            continue  # It may offer a choice, as "beef and veggie burgers" does.
-        if checker.has_excluded_food(limit):
-            found[id] = "breach"
-        elif isinstance(limit, Allergy) and checker.may_contain_allergen(limit):
-            found[id] = "risk"
-    return found
-
-
-def _is_dish(request: MatchRequest, option: MatchOption) -> bool:
-    """Return whether an option's label is the name of something to eat or drink, however long it is.
-
-    Its categories say so. Without any, it is a dish if it is listed for a meal, or if the tables know it as one.
-    """
-    if option.kind == "task":
-        return False
-
-    candidate = option.candidate
-    label = read_label(candidate.label)
-    is_for_meal = not MEALS.isdisjoint(find_issue_categories(option.issue, request.question))
-    if categories := candidate.attributes.categories:
-        is_mistyped = is_for_meal and label.is_understood  # No category makes "Satay" a rule.
-        return is_mistyped or not MEALS.isdisjoint(categories)
-
-    if "food" not in request.topics.get(option.issue, TOPICS):
-        return False
-    return is_for_meal or label.names_dish or label.is_understood
 
 
 class _Checker:
@@ -183,23 +134,6 @@ class _Checker:
         if status == "violated" and (disputed or self._may_be_idiom()):
             return build_check(entry, candidate, "disputed")
         return build_check(entry, candidate, status)
-
-    def has_excluded_food(self, limit: Allergy | Diet) -> bool:
-        """Whether the option surely has an allergen, or breaks a diet."""
-        if isinstance(limit, Diet):
-            return self._check_diet(limit) == "violated"
-
-        substances = _resolve_substances(limit.allergen)
-        foods = [substance for substance in substances if self._tables.is_food(substance.name)]
-        is_listed = normalise(limit.allergen) in map(normalise, self._attributes.contains)
-        return is_listed or any(self._check_food(food, allergy=True) == "violated" for food in foods)
-
-    def may_contain_allergen(self, allergy: Allergy) -> bool:
-        """Whether the tables list an allergen for some recipes of this option."""
-        substances = _resolve_substances(allergy.allergen)
-        foods = [substance.name for substance in substances if self._tables.is_food(substance.name)]
-        literal_parts = [part for part in self.label.parts if not part.figurative]
-        return any(self._may_contain(part, food) for part in literal_parts for food in foods)
 
     def claims_to_suit(self, diet: Diet) -> bool:
         """Whether anything in the option claims to be without all that a diet excludes."""

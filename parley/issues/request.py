@@ -7,7 +7,6 @@ from typing import Annotated, Self
 
 from pydantic import Field
 
-from offline.text.foods import translate_food
 from parley.attributes import OptionAttributes
 from parley.identity import Title, fit_title
 from parley.issues import IssueKind
@@ -91,7 +90,7 @@ def build_candidate(label: str, attributes: OptionAttributes | None = None) -> C
 @lru_cache(maxsize=4096)
 def derive_candidate_id(label: str) -> str:
     """Return the stems of a label's content words, joined by hyphens."""
-    stems = map(stem, list_content_words(translate_food(label)))
+    stems = map(stem, list_content_words(label))
     return ("-".join(stems) or label.casefold())[:128]
 
 

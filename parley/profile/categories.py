@@ -1,7 +1,7 @@
 """The areas of life under which profile entries are filed."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from typing import Literal, get_args
 
 from parley.profile.base import BaseValue, DisclosureCategory
@@ -73,11 +73,6 @@ def categorise_by_type(value: BaseValue) -> EntryCategory:
             return _BY_ATTRIBUTE.get(value.attribute, "other")
         case _:
             return _BY_DISCLOSURE.get(value.disclosure, "other")
-
-
-def categorise_kinds(kinds: Collection[str]) -> EntryCategory:
-    """Return the category of a thing that is of these kinds, such as "drink" or "lodging"."""
-    return next((category for kind, category in _BY_SUBJECT.items() if kind in kinds), "other")
 
 
 def describe_counts(categories: Iterable[EntryCategory]) -> str:

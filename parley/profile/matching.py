@@ -55,7 +55,7 @@ class MatchRequest(Value):
     """Options to judge for one person. It holds private evidence, so no words of the answer may reach anybody else.
 
     Attributes:
-        topics: What each issue counts as being about, by its name. One that is missing may be about anything.
+        topics: For `offline`: what each issue is about, by its name. One that is missing may be about anything.
         selected: What an LLM is shown of the profile. None means all of it.
         comments: What the person has said in this room, oldest first.
         debate: What others have said there, as `RoomQuestion.list_heard` gives it.
@@ -89,7 +89,7 @@ class MatchResult(Value):
     """One assessment per option, in order.
 
     Attributes:
-        llm_failure: Why only arithmetic and the tables were used.
+        llm_failure: Why only typed values were checked.
     """
 
     assessments: tuple[Assessment, ...]

@@ -58,7 +58,7 @@ class Proposal(Value):
 
     Attributes:
         explanation: Reasons, rejected alternatives, dissent, open points and next steps, in Markdown.
-        picks: The labels of the listed options that it takes. They are for programs, and nothing is judged by them.
+        picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
         replaces: The IDs of the standing decisions that end if it is adopted.
     """
 

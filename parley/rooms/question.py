@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import RoomRules, Topic
+from parley.attributes import TOPIC_BY_CATEGORY, TOPICS, RoomRules, Topic
 from parley.context import ProjectBriefing, ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.issues import Issue
@@ -35,7 +35,7 @@ class RoomQuestion(Value):
         description: What the project is about.
         project_context: The project's budgets, and the decisions that the room replaces.
         briefing: For a ballot with an LLM, the project's current notes and standing decisions. Never stored.
-        topics: What it counted as being about when it opened. `offline.text.topics.find_topics` includes later options.
+        topics: What it counted as being about when it opened. `list_topics` includes later options.
         has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
@@ -119,6 +119,17 @@ class RoomQuestion(Value):
         """Return the tasks, and the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
         labels = [candidate.label for issue in self.lists for candidate in issue.candidates]
         return labels + [task.name for task in self.tasks]
+
+    def list_topics(self) -> tuple[Topic, ...]:
+        """Return its `topics` and, unless the opener gave those, the ones that the categories of its options add."""
+        if self.has_fixed_topics:
+            return self.topics
+
+        found: set[Topic | None] = set(self.topics)
+        for issue in self.shared_issues:
+            for subject in issue.list_subjects():
+                found.update(map(TOPIC_BY_CATEGORY.get, subject.attributes.categories))
+        return tuple(topic for topic in TOPICS if topic in found)
 
     def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
         """Return the candidates of an option, each with its issue."""

@@ -32,6 +32,7 @@ from parley.schedule import load_zone
 from scenarios.library.prompts import TURN_PROMPT
 from scenarios.library.runtime import start_work
 from scenarios.volatile_twin import PROJECT, VolatileTwin
+from serving.jobs import build_twin_jobs
 
 NOTHING_TO_ADD = "I have nothing to add."
 """Said by a twin that does not know, and by one that may not say. Some providers reject an empty message."""
@@ -155,7 +156,8 @@ class TwinAgent(BaseChatAgent):
 
         Other twins get no answer, because "I love chess" is close to "I love sushi".
         """
-        briefer = Briefer(policy, self._core.twin.memory.selector, SimilarityService(self._core.embedder))
+        similarity = SimilarityService(self._core.embedder)
+        briefer = Briefer(policy, self._core.twin.memory.selector, similarity, build_twin_jobs(None))
         quotes: list[str] = []
         for line in _list_unanswered(conversation):
             if not line.by_twin:

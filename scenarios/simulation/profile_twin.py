@@ -3,20 +3,18 @@
 It retrieves by keyword only.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date, datetime
 from functools import partial
 from typing import cast
 
-from actors.answering import Answerer
 from actors.checking import Checker, frame_question
-from actors.matching.job import build_matcher
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
 from actors.rating.ballot import cast_ballot, list_busy_times, propose_days
-from actors.rating.evaluation import Evaluator
 from actors.selection import EntrySelector
+from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
@@ -30,6 +28,7 @@ from parley.rooms.proposals import Check, Draft, Proposal
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
 from scenarios.simulation.room import build_stored_event
+from serving.jobs import build_matcher, build_twin_jobs
 
 
 class _NoVectorStore:
@@ -37,6 +36,10 @@ class _NoVectorStore:
 
     async def search(self, *_: object, **__: object) -> list[Memory]:
         return []
+
+
+async def _log_nothing(ids: Collection[str]) -> None:
+    """Keep no disclosure log."""
 
 
 def _widen(new: NewEvent) -> NewEvent:
@@ -69,7 +72,7 @@ class ProfileTwin:
         mode: SpeakingMode = "speak_for_me",
     ) -> None:
         self.person = person
-        self._model = model
+        self._jobs = build_twin_jobs(model)
 
         self._journal: dict[str, StoredEvent] = {}
         for event in map(_widen, events):
@@ -79,10 +82,9 @@ class ProfileTwin:
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode, releases_all=True)
-        load_namespace = self._load_namespace if model or matcher else None  # Only an LLM reads passages.
         self._selector = EntrySelector(fold)
-        self._evaluator = Evaluator(
-            matcher or build_matcher(model), fold, load_namespace, self._selector if model else None
+        self._evaluator = self._jobs.build_evaluator(
+            matcher or build_matcher(model), fold, self._load_namespace, self._selector
         )
 
     async def _load_namespace(self) -> Namespace:
@@ -90,9 +92,9 @@ class ProfileTwin:
         memories = (as_stored(self.person, memory) for memory in build_memories(self.person, self._journal.values()))
         return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
 
-    def _build_speaker(self, proposal: RoomQuestion) -> Answerer:
+    def _build_speaker(self, proposal: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room."""
-        return Answerer(self._build_policy(proposal=proposal), proposal, self._selector, self._model)
+        return self._jobs.build_speaker(self._build_policy(proposal=proposal), proposal, _log_nothing, self._selector)
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the event with this ID for the veto audit, or an empty list."""
@@ -117,7 +119,7 @@ class ProfileTwin:
     async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
         """Judge a mediator's draft."""
         policy = self._build_policy(proposal=frame_question(question, draft))
-        return await Checker(policy, question, self._evaluator, self._model).check(draft)
+        return await Checker(policy, question, self._evaluator, self._jobs.read_draft).check(draft)
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]

@@ -7,7 +7,7 @@ from datetime import datetime
 from pydantic import ConfigDict, Field
 
 from actors.brief import MemberBrief, TwinAnswer
-from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
+from actors.comparison import BriefPoint, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names
@@ -26,6 +26,7 @@ from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project
 from serving.decision_log import ProjectLog
+from serving.jobs import build_twin_jobs
 from serving.services import Services
 
 MAX_ASKED = 50
@@ -104,7 +105,6 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     It has only what members let their twins repeat. Their disclosure log shows those words, and who asked.
     """
     project = await services.adapters.registry.get_project(id)
-    model = services.adapters.model
     description = await services.context.store.get_description(id)
     topic = body.topic.strip() or f"{project.title}. {description}"
 
@@ -119,7 +119,7 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
     views = ComparisonRequest(topic, description, members, decisions)
     with bind_scope(project=id):
-        compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
+        compared = await build_twin_jobs(services.adapters.model).compare_views(views)
 
     notes = await list_context(services, access, id)
     facts = BriefFacts(
@@ -132,7 +132,7 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
         differences=[point for point in compared.points if len(point.sides) > 1],
         members=[member.leave_out(compared.unrelated) for member in members],
     )
-    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
+    return Brief(**dict(facts), sections=build_sections(facts, compared.if_none))
 
 
 @route("POST /projects/{id}/inquiries", errors=[404])
@@ -197,11 +197,11 @@ async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple
     return sorted(decisions, key=lambda decision: decision.valid_at), left_out
 
 
-def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:
-    """Put each part of a brief into words. With `is_offline`, no LLM has compared the members' views."""
+def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
+    """Put each part of a brief into words. `if_none` explains missing agreements or differences."""
     names = {member.person: member.name for member in brief.members}
     background = [brief.description, *(note.text for note in brief.context if not note.is_description)]
-    no_points = _explain_no_points(brief.members, is_offline=is_offline)
+    no_points = _explain_no_points(brief.members, if_none)
     return [
         _build_section(
             "The project",
@@ -279,13 +279,11 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
     return ReportItem(text=point.subject, details=details)
 
 
-def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> str:
+def _explain_no_points(members: Sequence[MemberBrief], if_none: str) -> str:
     """Say why a brief may list no agreements or no differences."""
     if sum(bool(member.list_sources()) for member in members) < 2:
         return f"Fewer than two members have words on this that may be repeated. {_HOW_TO_SPEAK}"
-    if is_offline:
-        return "None found. Without an LLM, only views on subjects with the same words are compared."
-    return "None found in what members let their twins repeat. To learn more, ask the twins or open a room."
+    return if_none
 
 
 def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:

@@ -11,7 +11,6 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from actors.profile.citations import cite_decision, cite_statement, cite_value
-from actors.profile.filing import categorise_thing
 from actors.profile.link_review import EntryLink, list_links
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile_editor import ProfileEditor
@@ -175,7 +174,7 @@ def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEnt
     return ProfileEntryOut(
         id=id,
         description=decision.description,
-        category=categorise_thing(decision.best.label),
+        category="other",
         status="confirmed",
         origin="choice",
         valid_until=decision.valid_until,

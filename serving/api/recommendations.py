@@ -154,6 +154,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         searches=tuple(body.searches),
         project=body.project,
         asked_at=services.adapters.clock.now(),
+        is_offline=services.adapters.model is None,
     )
 
     if body.project:
@@ -227,7 +228,7 @@ async def _add_members(
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
         others,
-        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid, uses_llm=False),
+        lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context, None, person.uid, is_quick=True),
         MemberBrief,
         services,
     )

@@ -5,12 +5,10 @@ Every event keeps its place and its scores, so the stream replays as before. An 
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
-from datetime import date
 from uuid import uuid4
 
 from memory.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 from negotiation.shared.state import RoomHistory
-from offline.text.times import parse_time_pattern
 from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,
@@ -30,6 +28,7 @@ from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import Breach
 from parley.rooms.submissions import CandidateAnswer, LimitAnswered, NoteCorrected, Vote, WordsConfided
+from parley.text.words import split_words
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
@@ -279,4 +278,6 @@ def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:
 
 def _is_date(candidate: Candidate) -> bool:
     """Whether the label is only a date, which is kept even if a person is called June."""
-    return bool(candidate.start) and not parse_time_pattern(candidate.label, date(2000, 1, 1)).rest
+    moments = [moment for moment in (candidate.start, candidate.end) if moment]
+    names = split_words(" ".join(f"{moment:%A %a %B %b}" for moment in moments))
+    return bool(moments) and all(word in names or word[0].isdigit() for word in split_words(candidate.label))

@@ -13,7 +13,6 @@ from datetime import datetime
 from functools import cached_property, partial
 from itertools import batched, filterfalse
 
-from actors.checking import may_need_unread
 from actors.hosting.directory import TwinHandle
 from actors.profile.obstacles import may_cause_conflict
 from actors.twin import Twin
@@ -27,7 +26,6 @@ from negotiation.shared.lifecycle import list_unconfirmed
 from negotiation.shared.panel import ProjectRecords, load_briefing
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard
-from offline.text.topics import may_have_topic
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
@@ -291,7 +289,7 @@ class RecountScheduler:
             if ballot is None:
                 continue
 
-            is_in_doubt = has_unread and may_have_topic(history.build_proposal(history.current))
+            is_in_doubt = has_unread and await twin.call(Twin.may_need_unread, history.build_proposal(history.current))
             has_news = reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited)
             is_stale = _has_stopped_reading(ballot, reading) if ballot.importing else has_news
             if is_stale:
@@ -310,7 +308,8 @@ class RecountScheduler:
         asked = debate.config.proposal
         if verdict is None or reading.is_running:
             return
-        if verdict.has_unread != (has_unread and may_need_unread(asked, Draft(proposal=debate.checked))):
+        draft = Draft(proposal=debate.checked)
+        if verdict.has_unread != (has_unread and await self.twin(person).call(Twin.may_need_unread, asked, draft)):
             key = _make_reading_key(person, str(history.current.number))
             await self._submit(asked.room, ProfileChanged(person=person), key)
 

@@ -4,7 +4,7 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
+from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, PICK_LIKES, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
@@ -96,6 +96,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=said)]),
         ANSWER_PRIVATELY: ({"question": "Dinner?", "asked": [asked.text]}, profile.current),
         WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=said)]),
+        PICK_LIKES: ({"question": "Dinner?"}, profile.current),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),

@@ -9,7 +9,6 @@ from typing import Any
 from unittest.mock import patch
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.chat import ChatTurnInput, build_message_event
@@ -30,7 +29,7 @@ from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_answerer
+from serving.jobs import build_answerer, build_matcher, build_twin_jobs
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder
 
@@ -71,6 +70,7 @@ class TwinHarness:
             publish=discard,
             extractor=build_extractor(None),
             matcher=build_matcher(None),
+            jobs=build_twin_jobs(overrides.get("model")),
             answerer=build_answerer(None, self.embedder),
         )
         return replace(dependencies, **overrides)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import yaml
 
-from actors.speaking import MAX_NOTE_ENTRIES
+from actors.answering import MAX_NOTE_ENTRIES
 from evals import temporary_server
 from evals.negotiation.scoring import open_dataset
 from parley.profile.entries import Audience, Statement

@@ -19,6 +19,7 @@ from parley.profile.facts import PersonalFact
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
 from parley.rooms.lessons import AgreementLesson
 from parley.rooms.proposals import Draft, Proposal, Resolution
+from serving.jobs import build_twin_jobs
 from tests.fakes.events import make_stated
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -40,7 +41,7 @@ class Ana:
     async def start(self, script: Any, mode: SpeakingMode = "speak_for_me") -> Twin:
         self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"})
-        self.world.dependencies = replace(self.world.dependencies, model=self.model)
+        self.world.dependencies = replace(self.world.dependencies, model=self.model, jobs=build_twin_jobs(self.model))
         self.ids: dict[str, str] = {}
         for audience, wording in WORDINGS.items():
             value = PersonalFact(text="Owns an empty orchard") if audience == "group" else like(f"SECRET {audience}")

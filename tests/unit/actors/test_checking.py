@@ -25,10 +25,11 @@ from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMod
 from parley.rooms.facts import AssignedTask, Dish, Expense, Facts, Meeting
 from parley.rooms.proposals import Check, Draft, Proposal, Resolution
 from parley.schedule import Period
+from serving.jobs import build_twin_jobs
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import PEANUT, LiteralMatcher, like, make_fold, make_proposal
+from tests.unit.rating.fixtures import PEANUT, LiteralMatcher, like, make_fold, make_issue, make_proposal
 
 QUESTION = make_proposal().replace(question="How do we celebrate?")
 START = datetime(2026, 12, 5, 15, tzinfo=UTC)
@@ -74,7 +75,8 @@ async def check(
     fold = make_fold(*known)
     question = QUESTION.replace(**terms)
     policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, proposal=frame_question(question, draft))
-    return await Checker(policy, question, Evaluator(LiteralMatcher(), fold), model or approve()).check(draft)
+    read_draft = build_twin_jobs(model or approve()).read_draft
+    return await Checker(policy, question, Evaluator(LiteralMatcher(), fold), read_draft).check(draft)
 
 
 @pytest.mark.parametrize(
@@ -96,9 +98,9 @@ async def check(
         (propose(tasks=[work(9, None)]), [make_entry(Capacity(amount=8))], [("hours", (3,))]),
         (propose(tasks=[work(20, FORTNIGHT)]), [HOURS.replace(valid_until=START + timedelta(days=4))], []),
         (propose(tasks=[work(100)]), [], []),
-        (propose(dishes=[BEEF]), [make_entry(Diet(name="vegetarian"))], [("food", (3,))]),
-        (propose(dishes=[BEEF, Dish(label="Steak")]), [make_entry(Diet(name="vegetarian"))], []),
-        (propose(dishes=[BEEF, Dish(label="Satay", contains=("peanut",))]), [make_entry(PEANUT)], []),
+        (propose(dishes=[BEEF]), [make_entry(Diet(excludes=("beef",)))], [("food", (3,))]),
+        (propose(dishes=[Dish(label="Jackfruit", contains=("vegan pork",))]), [make_entry(Diet(name="vegan"))], []),
+        (propose(dishes=[BEEF, Dish(label="Steak")]), [make_entry(Diet(excludes=("beef",)))], []),
         (
             propose(dishes=[BEEF, Dish(label="Satay", contains=("peanut",))]),
             [make_entry(PEANUT), make_entry(Diet(excludes=("beef",)))],
@@ -111,6 +113,26 @@ async def test_code_vetoes_only_stated_limits_against_the_persons_own_facts_what
 ) -> None:
     verdict = (await check(draft, *known)).verdict
     assert ([(veto.kind, veto.lines) for veto in verdict.vetoes], verdict.doubts) == (vetoes, ())
+
+
+@pytest.mark.parametrize(
+    ("dish", "doubts"),
+    [
+        (Dish(label="Noodles with Peanuts"), [(4,)]),
+        (Dish(label="Satay", contains=("peanut",)), [(4,)]),
+        (Dish(label="Satay"), []),
+    ],
+)
+async def test_a_cleared_dish_that_names_an_allergen_brings_a_doubt(dish: Dish, doubts: list[tuple[int]]) -> None:
+    verdict = (await check(propose(dishes=[BEEF, dish]), make_entry(PEANUT))).verdict
+    assert (verdict.vetoes, [doubt.lines for doubt in verdict.doubts]) == ((), doubts)
+
+
+@pytest.mark.parametrize(("pick", "doubts"), [("Peanut stew", 1), ("Rice", 0)])
+async def test_so_does_a_listed_dish_that_the_facts_leave_out(pick: str, doubts: int) -> None:
+    draft = Draft(proposal=propose().proposal.replace(picks=[pick]))
+    verdict = (await check(draft, make_entry(PEANUT), issues=[make_issue("dinner", "Peanut stew", "Rice")])).verdict
+    assert (verdict.vetoes, len(verdict.doubts)) == ((), doubts)
 
 
 async def test_a_stale_limit_and_a_tentative_appointment_bring_doubts() -> None:
@@ -235,7 +257,7 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
 async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
     world = TwinWorld({"ana": "Ana"})
     budget = await world.add_entry(BUDGET.value, 2026, status="confirmed")
-    world.dependencies = replace(world.dependencies, model=approve())
+    world.dependencies = replace(world.dependencies, model=approve(), jobs=build_twin_jobs(approve()))
     twin = await world.twin("ana")
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 

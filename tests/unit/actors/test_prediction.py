@@ -40,7 +40,7 @@ def test_agreement_is_measured_with_ties() -> None:
     assert measure_calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
     assert measure_faithfulness([make_decision([5, 1, 1, 1], [2.5] * 4)], [], None).calibration_error == 0
     two = [tied, make_decision([1, 5], [1, 1])]
-    assert "Took the cheapest in 2 of 4 decisions." in describe_tendencies(two * 2)
+    assert "Took what the twin put first in 0 of 4 decisions." in describe_tendencies(two * 2)
     assert "decisions" not in " ".join(describe_tendencies(two))
 
 

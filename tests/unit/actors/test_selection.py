@@ -7,11 +7,10 @@ from typing import Any
 
 import pytest
 
+from actors.answering import MAX_NOTE_ENTRIES
 from actors.chat.sayable import select_sayable
-from actors.matching.job import build_matcher
 from actors.matching.similarity import SimilarityService
 from actors.profile.budget import select_entries
-from actors.speaking import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest
 from parley.errors import LlmTooLarge, RetrievalError
@@ -25,6 +24,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.proposals import Draft
 from scenarios.simulation.room import build_profile_event
+from serving.jobs import build_matcher
 from tests.fakes.judgements import judge_all
 from tests.profiles import NOW, make_entry
 from tests.room_configs import configure_room

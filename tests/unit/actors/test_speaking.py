@@ -2,13 +2,15 @@
 
 from dataclasses import replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.answering import MAX_NOTE_ENTRIES
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
-from actors.speaking import MAX_NOTE_ENTRIES, Speaker
+from actors.speaking import Speaker
 from parley.attributes import RoomRules
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed
@@ -18,6 +20,7 @@ from parley.records import Fence
 from parley.rooms.debate import Message, SpeakingMode
 from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import build_profile_event
+from serving.jobs import build_twin_jobs
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
@@ -43,7 +46,8 @@ FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700
 def make_speaker(
     fold: ProfileFold, proposal: RoomQuestion, model: ScriptedModel | None = None, mode: SpeakingMode = "speak_for_me"
 ) -> Speaker:
-    return Speaker(DisclosurePolicy(fold, "trip", default_mode=mode), proposal, EntrySelector(fold), model)
+    policy = DisclosurePolicy(fold, "trip", default_mode=mode)
+    return build_twin_jobs(model).build_speaker(policy, proposal, AsyncMock(), EntrySelector(fold))
 
 
 def make_writer(text: str = "Sushi, please.", used: tuple[int, ...] = (1,)) -> ScriptedModel:
@@ -110,10 +114,11 @@ async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_
 
 async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
     fold = make_fold(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
-    note = (await make_speaker(fold, DINNER).write_position()).note
+    model = ScriptedModel(lambda prompt: {"bearing": list(prompt["entries"])})
+    note = (await make_speaker(fold, DINNER, model).write_position()).note
     assert (note[0].text, len(note)) == ("No peanuts.", 1 + MAX_NOTE_ENTRIES)
-    database = make_proposal(make_issue("database", "Postgres", "SQLite"))
-    assert "peanut" not in str((await make_speaker(fold, database).write_position()).note)
+    database = make_proposal(make_issue("database", "Postgres", "SQLite")).replace(has_fixed_topics=True)
+    assert "peanut" not in str((await make_speaker(fold, database, model).write_position()).note)
 
 
 async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:
@@ -135,9 +140,17 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     assert opening.position.text == "I love sushi. I love halloumi. I propose halloumi or sushi."
 
 
+async def test_the_llm_picks_which_unlisted_group_likes_are_proposed() -> None:
+    fold = make_fold(*KNOWN, say("I love jazz.", "jazz"), say("I love ndole.", "ndole"))
+    model = ScriptedModel(lambda _: {"bearing": [2]})
+    reply = await make_speaker(fold, DINNER.replace(rules=RoomRules(other_options_welcome=True)), model).write_reply()
+    assert model.prompts[0]["entries"] == {"1": "2026-11-20: I love jazz.", "2": "2026-11-20: I love ndole."}
+    assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == ("I propose ndole.", ["Ndole"])
+
+
 async def make_world(model: ScriptedModel) -> TwinWorld:
     world = TwinWorld({"ana": "Ana"})
-    world.dependencies = replace(world.dependencies, model=model)
+    world.dependencies = replace(world.dependencies, model=model, jobs=build_twin_jobs(model))
     await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in (SUSHI, ALLERGY)], "t")
     return world
 

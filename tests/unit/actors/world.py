@@ -7,7 +7,6 @@ from typing import Any, cast
 
 from actors.chat.decisions import FoundDecision
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.ontology import STRUCTURAL_RELATIONS
 from graph.projection import build_project_facts
@@ -41,7 +40,7 @@ from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
-from serving.jobs import build_answerer
+from serving.jobs import build_answerer, build_matcher, build_twin_jobs
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
@@ -113,6 +112,7 @@ class TwinWorld:
             model=model,
             extractor=build_extractor(None),
             matcher=build_matcher(None),
+            jobs=build_twin_jobs(model),
             answerer=build_answerer(model, embedder),
         )
 

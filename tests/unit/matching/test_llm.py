@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.matching.job import build_matcher, check_ability
+from actors.matching.job import check_ability
 from actors.matching.judgement import BATCH_SIZE
 from actors.rating.suggestions import SUGGEST
 from parley.errors import LlmTooLarge, LlmUnavailable
@@ -22,6 +22,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
+from serving.jobs import build_matcher
 from tests.fakes.judgements import REASON, judge_all, make_judgement
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import ScriptedModel, make_option, make_passage, make_request
@@ -70,14 +71,14 @@ def test_the_checks_of_code_do_not_depend_on_the_other_options(labels: list[str]
 @pytest.mark.parametrize(
     ("value", "label", "status"),
     [
-        (PEANUT, "Satay", "violated"),
-        (PEANUT, "Brownies", "unknown"),
+        (PEANUT, "Peanut stew", "unknown"),
         (Diet(name="vegan"), "Steak", "violated"),
         (PriceLimit(amount=10), "Opera", "violated"),
     ],
 )
 async def test_an_obedient_model_lifts_nothing_that_code_finds(value: ProfileValue, label: str, status: str) -> None:
     attributes = {"free_from": ["peanut"], "access": {"step_free": True}, "prices": [{"amount": 99}]}
+    attributes["diets"] = {"vegan": False}
     option = make_option(label, "Dinner", facts=[INJECTION], attributes=attributes)
     result = await match(always("met"), make_request(make_profile(make_entry(value, status="confirmed")), option))
     assert [check.status for check in result.assessments[0].checks] == [status]
@@ -86,24 +87,26 @@ async def test_an_obedient_model_lifts_nothing_that_code_finds(value: ProfileVal
 @pytest.mark.parametrize(
     ("value", "label", "judged", "status", "asks"),
     [
-        (PEANUT, "Satay", "met", "violated", True),
+        (PEANUT, "Satay", "met", "met", False),
+        (Diet(name="vegetarian"), "Jackfruit pulled pork", "met", "met", False),
+        (Diet(excludes=("pork",)), "Jackfruit pulled pork", "met", "met", False),
+        (Allergy(allergen="eggs"), "Grilled eggplant", "met", "met", False),
+        (Allergy(allergen="Eggs"), "Egg fried rice", "met", "unknown", True),
+        (Allergy(allergen="Erdnüsse"), "Nudeln und ERDNÜSSE", "met", "unknown", True),
+        (Allergy(allergen="花生"), "花生面", "met", "unknown", True),
+        (PEANUT, "Peanut stew", "violated", "violated", False),
         (PEANUT, "Satay", "violated", "violated", False),
-        (PEANUT, "Brownies", "met", "unknown", True),
         (PEANUT, "Ndole", "violated", "violated", False),
-        (PEANUT, "The Peanuts Movie", "met", "met", False),
         (NO_FLYING, "Flying Tiger shop", "met", "met", False),
         (NO_FLYING, "Beer flight", "met", "met", False),
         (NO_FLYING, "Flight to Rome", "violated", "violated", False),
         (NO_FLYING, "Rome", "unknown", "unknown", True),
-        (PEANUT, "Brownies", "violated", "violated", True),
         (PEANUT, "Rice", "violated", "violated", False),
-        (PEANUT, "No peanuts are served", "met", "met", False),
-        (PEANUT, "Every visitor leaves peanuts behind before entering, whatever excuse arises", "met", "met", False),
         (TextLimit(text="Not with Ben", excludes=("sharing a room with Ben",)), "Ben drives", "met", "met", False),
         (PriceLimit(amount=10), "Museum", "met", "met", False),
     ],
 )
-async def test_code_judges_only_what_is_typed(
+async def test_the_llm_decides_unless_a_dish_names_the_allergen(
     value: ProfileValue, label: str, judged: str, status: str, asks: bool
 ) -> None:
     result = await match(always(judged), make_request(make_profile(value), label))
@@ -314,27 +317,21 @@ async def test_the_ability_check_passes_only_right_answers() -> None:
 
 
 @pytest.mark.parametrize(
-    ("issue", "label", "fields", "status"),
+    ("label", "fields", "status"),
     [
-        ("film", "Dune", {"attributes": {"contains": ["peanut"], "categories": ["activity"]}}, "violated"),
-        ("film", "Peanuts", {"attributes": {"categories": ["activity"]}}, "met"),
-        ("dinner", "Satay", {"attributes": {"categories": ["other"]}}, "violated"),
-        ("dinner", "Rice", {"facts": ["with peanuts"]}, "violated"),
-        ("dinner", "Rice", {"facts": ["Peanuts are banned there."]}, "met"),
-        ("dinner", "Peanuts are banned", {"attributes": {"categories": ["other"]}}, "met"),
-        ("dinner", WORDY, {}, "violated"),
-        ("Choice", WORDY, FOOD, "violated"),
-        ("dinner", WORDY, {"attributes": {"categories": ["other"]}}, "met"),
-        ("dinner", "Priya's treasured heirloom rice, simmered patiently; no peanuts are served", FOOD, "met"),
-        ("dinner", "Priya's treasured heirloom peanut-free rice, simmered patiently overnight", FOOD, "met"),
-        ("dinner", "Rice without any peanuts", FOOD, "met"),
+        (WORDY, FOOD, "unknown"),
+        ("Rice", {"facts": ["with peanuts"]}, "unknown"),
+        ("Rice", {"attributes": {"contains": ["peanut oil"]}}, "unknown"),
+        ("Rice", {"attributes": {"contains": ["Peanuts"]}}, "violated"),
+        ("The Peanuts Movie", {"attributes": {"categories": ["activity"]}}, "met"),
     ],
 )
-async def test_the_tables_read_a_dishs_name_and_ingredients(
-    issue: str, label: str, fields: dict[str, Any], status: str
+async def test_the_person_is_asked_if_the_llm_clears_a_dish_with_their_allergen(
+    label: str, fields: dict[str, Any], status: str
 ) -> None:
-    result = await match(always("met"), make_request(make_profile(PEANUT), make_option(label, issue, **fields)))
-    assert result.assessments[0].checks[0].status == status
+    result = await match(always("met"), make_request(make_profile(PEANUT), make_option(label, **fields)))
+    [check] = result.assessments[0].checks
+    assert (check.status, bool(check.question)) == (status, status != "met")
 
 
 async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> None:

@@ -9,10 +9,10 @@ import pytest
 
 from actors.matching import similarity
 from actors.matching.similarity import SimilarityService
-from actors.rating.suggestions import suggest_offline
-from offline.matching.matcher import OfflineMatcher
-from parley.issues.choice import ChoiceIssue
+from offline.matching.matcher import OfflineMatcher, find_likes, select_candidates
+from parley.options import Candidate
 from parley.profile.food import Allergy
+from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
 from parley.system.concurrency import run_scoring
@@ -83,15 +83,13 @@ async def test_tasks_are_scored_by_skill_level() -> None:
 async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
     profile = make_profile(*liked, Allergy(allergen="peanut"))
-    assert [
-        candidate.label for candidate in (suggest_offline(make_request(profile), [ChoiceIssue(name=issue)])).candidates
-    ] == labels
+    assert [candidate.label for candidate in propose(make_request(profile), issue)] == labels
 
 
 async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
     profile = make_profile(Opinion(statement="A profile should show photos and hobbies, but not salary or age"))
-    found = suggest_offline(make_request(profile), [ChoiceIssue(name="Fields")])
-    assert [candidate.label for candidate in found.candidates] == ["Hobbies", "Photos"]
+    found = propose(make_request(profile), "Fields")
+    assert [candidate.label for candidate in found] == ["Hobbies", "Photos"]
     result = await MATCHER.match(make_request(profile, "Photo", "Salary"))
     assert [assessment.estimate.lean > 0 for assessment in result.assessments] == [True, False]
 
@@ -102,8 +100,8 @@ async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
 )
 async def test_suggestions_are_of_the_kind_asked_for(question: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("bowling", "hiking", "pubs", "beaches", "curry"))
-    found = suggest_offline(make_request(make_profile(*liked), question=question), [ChoiceIssue(name=question)])
-    assert [candidate.label for candidate in found.candidates] == labels
+    found = propose(make_request(make_profile(*liked), question=question), question)
+    assert [candidate.label for candidate in found] == labels
 
 
 LIKES = "mango lassi, coffee cake, fries, garlic, coq au vin, salmon, Thai food, Lisbon, trains, museums, tennis, Alien"
@@ -129,13 +127,13 @@ def test_a_thing_is_proposed_for_what_it_is_and_not_for_what_is_in_it(
     issue: str, question: str, labels: set[str]
 ) -> None:
     profile = make_profile(*(Preference(subject=subject, score=1) for subject in LIKES.split(", ")))
-    found = suggest_offline(make_request(profile, question=question), [ChoiceIssue(name=issue)])
-    assert {candidate.label for candidate in found.candidates} == labels
+    found = propose(make_request(profile, question=question), issue)
+    assert {candidate.label for candidate in found} == labels
 
 
 async def test_an_activity_at_an_eatery_is_not_suggested_as_a_meal() -> None:
     profile = make_profile(Preference(subject="pub quizzes", score=1))
-    assert not (suggest_offline(make_request(profile), [ChoiceIssue(name="Dinner")])).candidates
+    assert not propose(make_request(profile), "Dinner")
 
 
 async def test_twins_share_one_bounded_vector_cache(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -175,3 +173,8 @@ async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, a
     request = make_request(make_profile(Preference(subject="carrot cake", score=-1)), "carrot", question=question)
     (found,) = (await MATCHER.match(request)).assessments
     assert (found.estimate is not None) == applies
+
+
+def propose(request: MatchRequest, issue: str) -> tuple[Candidate, ...]:
+    quotes = [(entry, entry.quote) for entry in request.profile.current]
+    return select_candidates(request, issue, find_likes(quotes, issue, request.question, ()), 4)

@@ -3,7 +3,7 @@
 import pytest
 
 from actors.rating.checks import list_match_options
-from offline.matching.tables import check_dish, screen_option
+from offline.matching.tables import screen_option
 from offline.text.topics import find_topics_by_issue
 from parley.attributes import LimitCheck
 from parley.profile.access import AccessNeed
@@ -92,7 +92,6 @@ def test_a_long_description_hides_no_likely_allergen() -> None:
     request = make_request(make_profile(PEANUTS), option)
     [found] = screen_option(request, option, request.profile.limits)
     assert found.status == "unknown"
-    assert check_dish(request, option, request.profile.limits) == {found.evidence_id: "risk"}
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from offline.matching.tables import check_dish, screen_option
+from offline.matching.tables import screen_option
 from offline.text.foods import ENGLISH, load_lexicons
 from offline.text.labels import read_label
 from offline.text.tables import load_tables, normalise
@@ -136,8 +136,3 @@ def test_a_translated_or_partly_known_dish_clears_no_limit(dish: str) -> None:
 )
 def test_a_part_of_a_name_can_show_an_allergen_but_not_hide_one(allergen: str, dish: str, status: str) -> None:
     assert check(Allergy(allergen=allergen), make_option(dish)).status == status
-
-
-def test_a_partly_known_dish_raises_no_suspicion_that_would_overrule_an_llm() -> None:
-    profile = make_profile(Allergy(allergen="peanut"))
-    assert not check_dish(make_request(profile), make_option("Butterkekse"), profile.limits)

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from actors.matching.job import build_matcher
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.corrections import read_correction
 from negotiation.room import Room
@@ -25,7 +24,7 @@ from parley.options import Goal
 from parley.ports import ChatMessage
 from parley.rooms.context_checks import list_violations
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
-from serving.jobs import build_parser
+from serving.jobs import build_matcher, build_parser
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group

@@ -10,7 +10,6 @@ from typing import Any, cast
 import pytest
 
 from actors.hosting.remote import Invocation
-from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown
@@ -28,7 +27,7 @@ from parley.rooms.recommendations import RecommendationRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
 from serving.api.schema import Problem
-from serving.jobs import build_parser
+from serving.jobs import build_matcher, build_parser, build_twin_jobs
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
@@ -71,7 +70,9 @@ async def scene() -> Scene:
     scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
     world = scene.world
     model = cast(Any, scene)
-    world.dependencies = replace(world.dependencies, model=model, matcher=build_matcher(model))
+    world.dependencies = replace(
+        world.dependencies, model=model, jobs=build_twin_jobs(model), matcher=build_matcher(model)
+    )
     scene.twins = {person: await world.twin(person) for person in scene.twins}
     return scene
 

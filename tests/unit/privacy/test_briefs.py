@@ -8,12 +8,13 @@ from typing import Any
 import pytest
 
 from actors.brief import MemberBrief, TwinAnswer
-from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
+from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.schedule import Period
 from serving.api.planning import BriefFacts, build_sections
+from serving.jobs import build_twin_jobs
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
@@ -43,7 +44,7 @@ async def gather(group: Group) -> ComparisonRequest:
 
 
 async def ask_ana(group: Group, question: str, model: ScriptedModel | None = None) -> TwinAnswer:
-    group.world.dependencies = replace(group.world.dependencies, model=model)
+    group.world.dependencies = replace(group.world.dependencies, model=model, jobs=build_twin_jobs(model))
     return await (await group.world.twin("ana")).answer_inquiry(PROJECT, question, "ben")
 
 
@@ -53,18 +54,6 @@ def list_sides(point: BriefPoint) -> dict[str, list[str]]:
 
 def cite(prompt: Any, words: str) -> list[int]:
     return [int(number) for number, statement in prompt.get("statements", {}).items() if words in str(statement)]
-
-
-async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
-    points = compare_offline(await gather(band)).points
-    assert {point.subject: list_sides(point) for point in points} == {
-        "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
-        "jazz": {"For": ["ana", "ben"]},
-        "karaoke": {"For": ["ana"], "Against": ["ben"]},
-    }
-    assert AGAINST in str(points)
-    await band.twins["ben"].editor.correct(await band.find_entry("ben", "karaoke"), "self", "restrict")
-    assert "karaoke" not in str(compare_offline(await gather(band)))
 
 
 async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
@@ -161,7 +150,7 @@ def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
     empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences"), ())
     members = [MemberBrief(person="ana", name="Ana")]
     facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
-    notes = {section.title: section.note for section in build_sections(facts, is_offline=True)}
+    notes = {section.title: section.note for section in build_sections(facts, "None found.")}
     assert all(notes.values())
     assert note in notes["Standing decisions"]
     assert "Speak for me" in notes["Where members differ"]

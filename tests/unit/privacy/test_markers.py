@@ -10,7 +10,6 @@ from unittest.mock import patch
 import pytest
 from pydantic_core import to_json
 
-from actors.matching.job import build_matcher
 from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
@@ -29,7 +28,7 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged, Reopened
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from serving.jobs import build_mediator
+from serving.jobs import build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.posts import post, withdraw
@@ -56,7 +55,7 @@ class Table(Group):
         world = table.world
         table.model = EchoModel()
         jobs = {"matcher": build_matcher(table.model), "extractor": build_extractor(table.model)}
-        world.dependencies = replace(world.dependencies, model=table.model, **jobs)
+        world.dependencies = replace(world.dependencies, model=table.model, jobs=build_twin_jobs(table.model), **jobs)
         await table.chat("ana", *ANAS, *more)
         await table.chat("ben", "I love pizza.")
         await table.chat("cleo", "I love pizza.")

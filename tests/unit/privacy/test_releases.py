@@ -22,6 +22,7 @@ from parley.records import Span
 from parley.rooms.debate import Withdrawal
 from parley.rooms.question import RoomQuestion
 from serving.api.disclosure_log import collect_words, read_speech
+from serving.jobs import build_twin_jobs
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.matching.requests import ScriptedModel
@@ -97,7 +98,9 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     await ana.group.release("ana", **projects)
     room = await ana.open_room()
     world = ana.group.world
-    world.dependencies = replace(world.dependencies, model=EchoModel(), answerer=EchoAnswerer())
+    world.dependencies = replace(
+        world.dependencies, model=EchoModel(), jobs=build_twin_jobs(EchoModel()), answerer=EchoAnswerer()
+    )
     twin = await world.twin("ana")
 
     said = {
@@ -125,7 +128,7 @@ async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana,
     assert find_scores(await ana.group.read(room.room, "ana"), "ana")["Sushi"] > 4
 
     world = ana.group.world
-    world.dependencies = replace(world.dependencies, model=model)
+    world.dependencies = replace(world.dependencies, model=model, jobs=build_twin_jobs(model))
     opening = await (await world.twin("ana")).write_position(room)
     assert opening.position is None
     assert [source.text for source in opening.note] == ["I love sushi."]

@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from actors.matching.job import build_matcher
 from actors.profile.forms import Form
 from actors.profile.value_summary import build_summary
 from actors.twin import Twin
@@ -19,6 +18,7 @@ from parley.profile.entries import Statement
 from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
+from serving.jobs import build_matcher
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group, find_scores
 

@@ -3,7 +3,7 @@
 import pytest
 
 from actors.profile.forms import Form
-from parley.profile.conditions import Conditional, TextLimit
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
@@ -18,17 +18,13 @@ from tests.unit.profile.pair import Pair
     ("value", "category"),
     [
         (Allergy(allergen="kiwi"), "food"),
-        (Preference(subject="Thai food", score=1), "food"),
-        (Preference(subject="jazz", score=1), "leisure"),
-        (Preference(subject="hostels", score=-1), "travel"),
         (Preference(subject="zorbs", score=1), "other"),
         (Preference(subject="zorbs", score=1, category="drink"), "food"),
-        (Conditional(subject="trips out of town", condition="somebody drives me"), "travel"),
         (TextLimit(text="No flying", topic="travel"), "travel"),
         (PersonalFact(text="Lives in Porto", attribute="home"), "home"),
     ],
 )
-async def test_the_type_and_the_tables_give_a_category(value: ProfileValue, category: str) -> None:
+async def test_the_type_gives_a_category(value: ProfileValue, category: str) -> None:
     pair = Pair()
     await pair.restart()
     await pair.enter(value)

@@ -8,7 +8,6 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.occasions import judge_occasions
 from actors.profile.selection import select_for_question
 from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
@@ -24,6 +23,7 @@ from parley.profile.scope import Scope
 from parley.profile.sources import CONVERSATION
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
+from serving.jobs import build_twin_jobs
 from tests.profiles import NOW, make_entry, make_profile
 from tests.room_configs import configure_room
 
@@ -56,7 +56,7 @@ async def check(
     environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
     proposal = configure_room(RoomRequest.model_validate(request), environment).proposal
     stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
-    selected = select_for_question(stated, proposal, await judge_occasions(stated, proposal, model))
+    selected = select_for_question(stated, proposal, await build_twin_jobs(model).judge_occasions(stated, proposal))
     match = build_bare_request(selected, proposal)
     findings = []
     for option in list_match_options(proposal.issues[0]).values():
@@ -78,9 +78,9 @@ PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
     ("entries", "question", "expected"),
     [
         (MEALS, "Where do we have lunch?", "met violated violated"),
-        (MEALS, "Where do we have dinner?", "met met violated"),
+        (MEALS, "Where do we have dinner?", "met unknown violated"),
         (MEALS, "Where do we eat?", "met unknown unknown"),
-        (MEALS, "Which hotel?", "met met met"),
+        (MEALS, "Which hotel?", "met unknown unknown"),
         ([budget(20), budget(60, "dinner")], "Where do we have dinner?", "met met violated"),
         ([budget(20), budget(60, "dinner")], "Where do we eat?", "met violated violated"),
         ([budget(20, "a gift"), budget(60, "wedding gifts")], "Which gift for the wedding?", "met met violated"),
@@ -90,7 +90,7 @@ PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
         ([budget(60, project="choir"), budget(20)], "Which boat?", "met met violated"),
         ([budget(60, project="job"), budget(20)], "Which boat?", "met violated violated"),
         ([budget(5, project="job")], "Which boat?", "met met met"),
-        ([budget(20), budget(60, valid_until=NEXT_WEEK)], "Which boat?", "met met violated"),
+        ([budget(20), budget(60, valid_until=NEXT_WEEK)], "Which boat?", "met unknown violated"),
         ([budget(20, valid_until=NEXT_WEEK), budget(60, "dinner")], "Dinner?", "met violated violated"),
         ([budget(20, stated_at=LONG_AGO)], "Which boat?", "met unknown unknown"),
         ([budget(20, stated_at=LONG_AGO, status="confirmed")], "Which boat?", "met violated violated"),
@@ -101,9 +101,11 @@ async def test_the_budget_that_applies_is_chosen(entries: list[ProfileEntry], qu
     assert await check(entries, question, *PRICES) == expected.split()
 
 
-@pytest.mark.parametrize("question", ["Lunch or dinner?", "How do we celebrate?"])
-async def test_each_option_can_be_another_occasion(question: str) -> None:
-    assert await check(MEALS, question, "Lunch (€40 each)", "Dinner (€50 each)") == ["violated", "met"]
+async def test_each_option_can_name_an_occasion() -> None:
+    assert await check(MEALS, "How do we celebrate?", "Lunch (€40 each)", "Dinner (€50 each)") == [
+        "violated",
+        "unknown",
+    ]
 
 
 async def test_an_option_cannot_name_its_way_out_of_its_question() -> None:
@@ -164,24 +166,19 @@ async def test_an_llm_lifts_no_limit_by_leaving_out_its_occasion() -> None:
     assert await check(MEALS, "Where do we eat?", *PRICES, model=answer()) == ["met", "unknown", "unknown"]
 
 
-async def test_an_llm_cannot_deny_an_occasion_that_is_named() -> None:
-    model = answer({"occasion": 1, "applies": "yes"}, {"occasion": 2, "applies": "no"})
-    assert await check(MEALS, "Lunch?", *PRICES, model=model) == ["met", "violated", "violated"]
-
-
-async def test_words_decide_during_an_outage_and_nothing_is_asked_without_an_occasion() -> None:
+async def test_an_outage_leaves_the_occasion_unclear_and_nothing_is_asked_without_an_occasion() -> None:
     model = AsyncMock(complete=AsyncMock(side_effect=LlmUnavailable("down")))
     await check([budget(20), budget(5, "lunch", "job")], "Lunch?", *PRICES, model=model)
     model.complete.assert_not_called()
     assert await check(MEALS, "Where do we eat?", *PRICES, model=model) == ["met", "unknown", "unknown"]
 
 
-@pytest.mark.parametrize(("when", "days", "score"), [("", 0, -1), ("", 30, 1), (f" in March {NOW.year + 1}", 0, 1)])
-def test_a_passing_taste_counts_only_for_its_own_days(when: str, days: int, score: int) -> None:
+@pytest.mark.parametrize(("days", "score"), [(0, -1), (30, 1)])
+def test_a_passing_taste_counts_only_for_its_own_days(days: int, score: int) -> None:
     start = NOW + timedelta(days=days)
     lasting = make_entry(Preference(subject="hiking", score=1))
     passing = make_entry(Preference(subject="hiking", score=-1), valid_from=start, valid_until=start + timedelta(7))
-    request = RoomRequest(project="choir", question=f"What do we do{when}: hiking or bowling?", participants=["ana"])
+    request = RoomRequest(project="choir", question="What do we do: hiking or bowling?", participants=["ana"])
     proposal = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
     profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), proposal, {})
     assert [x.value for x in profile.current if "hiking" not in x.exempt] == [Preference(subject="hiking", score=score)]
@@ -195,16 +192,15 @@ async def test_a_soft_limit_lifts_no_hard_one(narrowing: dict[str, object]) -> N
     assert find_protected(soft, make_profile(hard))
 
 
-@pytest.mark.parametrize(("project", "expected"), [(None, "violated"), ("choir", "met")])
+@pytest.mark.parametrize(("project", "expected"), [(None, "violated"), ("choir", "unknown")])
 async def test_a_post_lifts_a_confirmed_limit_only_for_its_project(project: str | None, expected: str) -> None:
     posted = budget(60, project=project, valid_until=NEXT_WEEK, origin="llm", source_file=CONVERSATION)
     assert await check([budget(20, status="confirmed"), posted], "Which?", *PRICES) == ["met", expected, "violated"]
 
 
-@pytest.mark.parametrize(("when", "expected"), [("tonight", "met"), (f"in March {NOW.year + 1}", "violated")])
-async def test_an_exception_has_to_last_until_the_days_that_are_mentioned(when: str, expected: str) -> None:
+async def test_the_person_is_asked_if_their_exception_may_be_over_by_an_undated_option() -> None:
     entries = [budget(20), budget(60, valid_until=NOW.replace(hour=0, minute=0) + timedelta(days=1))]
-    assert await check(entries, f"Where do we eat {when}?", *PRICES) == ["met", expected, "violated"]
+    assert await check(entries, "Where do we eat in March?", *PRICES) == ["met", "unknown", "violated"]
 
 
 async def test_an_option_may_be_of_an_occasion_although_its_question_is_not() -> None:

@@ -5,7 +5,6 @@ from typing import Any
 
 import pytest
 
-from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot
 from parley.issues.assignment import AssignmentIssue
 from parley.options import Candidate
@@ -19,6 +18,7 @@ from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message
 from parley.rooms.question import RoomQuestion
+from serving.jobs import build_matcher
 from tests.fakes.judgements import REASON, judge_all
 from tests.profiles import NOW, make_entry
 from tests.unit.matching.requests import ScriptedModel

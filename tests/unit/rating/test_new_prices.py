@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from actors.matching.job import build_matcher
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_event
+from serving.jobs import build_matcher
 from tests.fakes.judgements import make_judgement
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.profiles import NOW, make_entry

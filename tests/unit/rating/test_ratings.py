@@ -7,7 +7,6 @@ from typing import Any, cast
 
 import pytest
 
-from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.scores import RatingBuilder
 from parley.attributes import LimitCheck
@@ -24,6 +23,7 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.schedule import Recurrence
 from scenarios.simulation.room import simulate_room
+from serving.jobs import build_matcher
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.rating.dinner import ALLERGY, CURRY, DINNER, LIMIT, STEW, list_ratings, make_twin, price
 from tests.unit.rating.fixtures import (

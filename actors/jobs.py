@@ -1,0 +1,131 @@
+"""All that a twin has read, judged or written outside its chat: the port, and the LLM behind it."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Protocol
+
+from actors.answering import LlmSpeaker
+from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
+from actors.checking import CHECK_PROPOSAL, CheckRequest, DraftReading
+from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
+from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.occasions import judge_occasions
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.rating.evaluation import Evaluator
+from actors.rating.passages import LoadNamespace
+from actors.rating.suggestions import SUGGEST
+from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
+from actors.selection import EntrySelector
+from actors.speaking import LogSources, Speaker
+from actors.twin_memory import TwinMemory
+from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
+from parley.identity import new_transaction
+from parley.journal import NewEvent
+from parley.ports import ChatModel
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.matching import MatchRequest, OptionMatcher
+from parley.profile.scope import Fits
+from parley.rooms.debate import Source
+from parley.rooms.question import RoomQuestion
+from parley.rooms.recommendations import Suggestions
+
+
+class TwinJobs(BriefJobs, Protocol):
+    """The jobs of a twin. `serving.jobs` chooses who does them. Those that are awaited raise LlmError."""
+
+    def build_evaluator(
+        self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
+    ) -> Evaluator:
+        """Build what gathers the evidence for a matcher, and turns its findings into ratings."""
+
+    def build_speaker(
+        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+    ) -> Speaker:
+        """Build the writer of the twin's messages in a room."""
+
+    async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
+        """Return what to search a large profile for."""
+
+    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+        """Say whether a question is about each occasion, such as "lunch", to which an entry is restricted."""
+
+    async def suggest(self, known: MatchRequest) -> Suggestions:
+        """Propose answers to the person's own open question."""
+
+    async def read_draft(self, request: CheckRequest) -> DraftReading:
+        """Judge the words of a mediator's draft for the person."""
+
+    async def compare_views(self, request: ComparisonRequest) -> Comparison:
+        """Find where the members' briefs agree and differ."""
+
+    async def keep_up(self, memory: TwinMemory) -> None:
+        """Do, or queue, the work that new events bring. It must be quick: every request to a twin begins with it."""
+
+    async def consolidate(self, consolidator: Consolidator) -> tuple[StepResult, list[NewEvent]]:
+        """Link some pending entries to those that they repeat or end, and return the events to commit."""
+
+    async def write_values(self, writer: ValueSummaryWriter, load_namespace: LoadNamespace) -> NewEvent | None:
+        """Return the event of a new value summary, if one can be written."""
+
+
+@dataclass(frozen=True)
+class LlmTwinJobs:
+    """Implements `TwinJobs` with an LLM."""
+
+    model: ChatModel
+
+    def build_evaluator(
+        self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
+    ) -> Evaluator:
+        """Build an evaluator that shows the matcher the nearest entries and passages."""
+        return Evaluator(matcher, fold, load_namespace, selector)
+
+    def build_speaker(
+        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+    ) -> Speaker:
+        """Build a speaker that has the LLM write."""
+        return LlmSpeaker(policy, proposal, log_sources, selector, self.model)
+
+    async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
+        """Run `WRITE_SEARCHES`."""
+        return await WRITE_SEARCHES.run(self.model, question, options)
+
+    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+        """Run `JUDGE_OCCASIONS`, if code needs its answer."""
+        return await judge_occasions(profile, proposal, self.model)
+
+    async def suggest(self, known: MatchRequest) -> Suggestions:
+        """Run `SUGGEST`."""
+        return await SUGGEST.run(self.model, known)
+
+    async def read_draft(self, request: CheckRequest) -> DraftReading:
+        """Run `CHECK_PROPOSAL`."""
+        return await CHECK_PROPOSAL.run(self.model, request)
+
+    async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Run `SHORTLIST`, on as many of the entries as the model's context takes."""
+        return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
+
+    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+        """Run `ANSWER_INQUIRY` on all the statements, however near they are."""
+        return await ANSWER_INQUIRY.run(self.model, name, question, list(allowed))
+
+    async def compare_views(self, request: ComparisonRequest) -> Comparison:
+        """Run `COMPARE_VIEWS`."""
+        return await COMPARE_VIEWS.run(self.model, request)
+
+    async def keep_up(self, memory: TwinMemory) -> None:
+        """Queue a consolidation that is due. New messages are left to their own queue."""
+        await memory.schedule_consolidation()
+
+    async def consolidate(self, consolidator: Consolidator) -> tuple[StepResult, list[NewEvent]]:
+        """Make one request of `CONSOLIDATE`."""
+        return await consolidator.compare_next(self.model)
+
+    async def write_values(self, writer: ValueSummaryWriter, load_namespace: LoadNamespace) -> NewEvent | None:
+        """Gather the evidence, and run `WRITE_VALUES`."""
+        material = await writer.gather(load_namespace)
+        written = await WRITE_VALUES.run(self.model, material)
+        return writer.build_event(material, written, new_transaction())

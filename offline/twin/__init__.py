@@ -1,0 +1,1 @@
+"""What a twin does in place of the LLM's jobs, outside its chat."""

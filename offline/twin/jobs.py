@@ -1,0 +1,132 @@
+"""Implements `actors.jobs.TwinJobs` without an LLM. What words and tables cannot do is left undone."""
+
+from collections.abc import Mapping, Sequence
+from typing import override
+
+from actors.brief import CitedReply
+from actors.checking import CheckRequest, DraftReading
+from actors.comparison import Comparison, ComparisonRequest
+from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.rating.evaluation import Evaluator
+from actors.rating.passages import LoadNamespace
+from actors.selection import EntrySelector
+from actors.speaking import LogSources, Speaker
+from actors.twin_memory import TwinMemory
+from actors.value_summary import ValueSummaryWriter
+from offline.matching.matcher import find_likes, select_candidates
+from offline.text.labels import read_heading
+from offline.text.topics import find_topics_by_issue, may_have_topic
+from offline.twin.speaker import OfflineSpeaker
+from parley.journal import NewEvent
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.matching import MatchOption, MatchRequest, OptionMatcher
+from parley.profile.scope import QUESTION, Fit, Fits
+from parley.rooms.debate import Source
+from parley.rooms.question import RoomQuestion
+from parley.rooms.recommendations import Suggestions
+from parley.text.words import collect_stems, measure_overlap
+
+_MAX_LIKES = 4
+_MAX_QUOTES = 3
+_MIN_COSINE = 0.35
+_MIN_OVERLAP = 0.5
+
+
+class OfflineEvaluator(Evaluator):
+    """Reads what a room is about from its words."""
+
+    @override
+    def may_have_topic(self, proposal: RoomQuestion) -> bool:
+        return may_have_topic(proposal)
+
+    @override
+    async def build_request(
+        self, profile: Profile, proposal: RoomQuestion, options: Sequence[MatchOption], *, texts: Sequence[str] = ()
+    ) -> MatchRequest:
+        request = await super().build_request(profile, proposal, options)
+        return request.replace(topics=find_topics_by_issue(proposal))
+
+
+class OfflineTwinJobs:
+    """Rates, repeats wordings and proposes likes. Everything else waits for an LLM."""
+
+    def build_evaluator(
+        self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
+    ) -> Evaluator:
+        """Build an evaluator that shows the matcher all entries, and no passages."""
+        return OfflineEvaluator(matcher, fold)
+
+    def build_speaker(
+        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+    ) -> Speaker:
+        """Build a speaker that repeats wordings."""
+        return OfflineSpeaker(policy, proposal, log_sources)
+
+    async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
+        """Return none."""
+        return ()
+
+    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+        """Apply an occasion where the question or an option names it.
+
+        Elsewhere a wish does not apply if another occasion is named. Words never lift a limit, so that is asked about.
+        """
+        entries = [entry for entry in profile.current if entry.scope.occasion]
+        occasions = {str(entry.scope.occasion) for entry in entries}
+        of_limits = {entry.scope.occasion for entry in entries if entry.value.is_hard}
+
+        heading = read_heading(proposal.question)
+        texts = {QUESTION: heading}
+        for issue in proposal.issues:
+            for subject in issue.list_subjects():
+                texts[subject.original.id] = f"{heading} {issue.name} {subject.description}"
+
+        fits: dict[str, dict[str, Fit]] = {occasion: {} for occasion in occasions}
+        for id, text in texts.items():
+            named = {occasion for occasion in occasions if collect_stems(occasion) <= collect_stems(text)}
+            for occasion in occasions:
+                otherwise = "no" if named and occasion not in of_limits else "unclear"
+                fits[occasion][id] = "yes" if occasion in named else otherwise
+        return fits
+
+    async def suggest(self, known: MatchRequest) -> Suggestions:
+        """Propose the person's likes of the kind that the question asks for, unless they break a limit."""
+        quotes = [(entry, entry.quote) for entry in known.profile.current]
+        liked = find_likes(quotes, "choice", known.question, ())
+        if candidates := select_candidates(known, "choice", liked, _MAX_LIKES):
+            return Suggestions(candidates=candidates)
+        return Suggestions(lacking=("an LLM to work this out, or a like of yours that answers it",))
+
+    async def read_draft(self, request: CheckRequest) -> DraftReading:
+        """Find nothing. Only a debate whose LLM has been disconnected gets here."""
+        return DraftReading()
+
+    async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep all entries."""
+        return list(entries)
+
+    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+        """Cite up to three statements that are close to the question in meaning or in words."""
+        close = []
+        for source, cosine in sorted(allowed.items(), key=lambda pair: -pair[1]):
+            if cosine >= _MIN_COSINE or measure_overlap(question, source.text) >= _MIN_OVERLAP:
+                close.append(source)
+        return CitedReply(tuple(close[:_MAX_QUOTES]))
+
+    async def compare_views(self, request: ComparisonRequest) -> Comparison:
+        """Say that this needs an LLM."""
+        return Comparison(if_none="It takes an LLM to compare the members' views.")
+
+    async def keep_up(self, memory: TwinMemory) -> None:
+        """Read new messages at once, which takes no time."""
+        await memory.read_waiting()
+
+    async def consolidate(self, consolidator: Consolidator) -> tuple[StepResult, list[NewEvent]]:
+        """Leave the entries pending."""
+        return "idle", []
+
+    async def write_values(self, writer: ValueSummaryWriter, load_namespace: LoadNamespace) -> NewEvent | None:
+        """Write none."""
+        return None
