@@ -12,7 +12,6 @@ from actors.profile.corrections import (
     find_repetitions,
     plan_confirmation,
     plan_correction,
-    plan_dismissal,
 )
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
@@ -155,14 +154,6 @@ class ProfileEditor:
             now = self._dependencies.clock.now()
             new = NewEvent(stream=self._stream, key=f"{event.kind}:{transaction}", occurred_at=now, event=event)
             await self._dependencies.journal.append([new], transaction, fence=self._memory.fence)
-
-    async def dismiss_unread(self, ids: Sequence[str]) -> None:
-        """Take the unread sentences with these IDs off the person's list. Safe to retry."""
-        async with self._edit_lock:
-            await self._memory.refresh()
-            transaction = new_transaction()
-            if events := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
-                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def save_form(self, form: Form) -> list[ProfileEntry]:
         """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""

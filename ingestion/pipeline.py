@@ -19,12 +19,12 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
-from ingestion.steps.editing import measure_changes
 from ingestion.steps.neighbours import cover_neighbours
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import find_statements
+from ingestion.steps.replacing import replace_earlier
 from ingestion.steps.stores import IngestionStores
 from ingestion.steps.writing import FileWriter, append_appointments, measure_chunk
 from memory.journal.file_queries import AnsweredFile
@@ -58,9 +58,7 @@ async def _run_import(stores: IngestionStores, job: FileJob) -> None:
     await writer.append_new_items()
     await writer.share_known_items()
     await writer.append_facts()
-    await writer.link_to_other_versions()
-    if document.deferred and file.chunks:
-        await measure_changes(stores, file, findings.claims)
+    await replace_earlier(stores, file, progress)
 
     if plan.is_new_document or job.attempts > 1:  # Otherwise two files could queue each other for ever.
         await cover_neighbours(stores, file)

@@ -319,15 +319,14 @@ WHERE project IS NULL AND connection IS NULL AND (
         WHERE q.person = %(person)s AND q.state IN ('waiting', 'paused') AND q.sha256 = f.sha256 LIMIT 1))
     LIMIT 1);
 
--- The files of a person's latest uploads that have unclear authors or a link to another file, as `FileStatus`, oldest first.
+-- The files of a person's latest uploads that have unclear authors, as `FileStatus`, oldest first.
 -- name: doubtful_files
 SELECT found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'), name, sha256, state,
        code, reason, source, items, done, cautions, 0, 0, true, has_held_entries
 FROM (SELECT id, uploaded_at FROM upload u WHERE person = %(person)s
       ORDER BY uploaded_at DESC, (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) DESC LIMIT %(uploads)s) latest,
      LATERAL (SELECT * FROM upload_file WHERE upload = latest.id OFFSET 0) f
-WHERE state = 'ingested' AND (speakers -> 'needs_answer' = 'true' OR EXISTS (
-    SELECT FROM with_marks(ARRAY['twin/' || %(person)s || '/link/' || sha256]) WHERE kind = 'files_linked'))
+WHERE state = 'ingested' AND speakers -> 'needs_answer' = 'true'
 ORDER BY uploaded_at, number;
 
 -- name: list_invited
@@ -673,8 +672,9 @@ VALUES (%(person)s, %(sha256)s, %(name)s, %(media_type)s, %(size)s, %(project)s,
 ON CONFLICT (person, sha256) DO UPDATE SET project = coalesce(document.project, excluded.project);
 
 -- name: put_upload
-INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, reading, read_since, since_version)
-VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s,
+INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection, is_watched, reading, read_since,
+                    since_version)
+VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s, %(is_watched)s,
         %(reading)s, %(read_since)s, coalesce((SELECT head FROM stream WHERE address = 'twin/' || %(person)s), 0) + 1)
 ON CONFLICT DO NOTHING;
 
@@ -697,7 +697,7 @@ FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
   AND f.state IN ('queued', 'reading') AND f.version IS NULL
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
-          u.uploaded_at, f.transaction_id, u.connection;
+          u.uploaded_at, f.transaction_id, u.connection, u.is_watched;
 
 -- One file for each state in which an upload has unfinished text. `queued` skips through the index from one upload and
 -- state to the next, so a long history costs no more than a note.
@@ -1034,7 +1034,7 @@ WHERE e.id = ANY(ARRAY(
     UNION SELECT id FROM with_marks(ARRAY(SELECT 'ruling/' || id FROM wanted WHERE id IS NOT NULL))))
 ORDER BY e.version;
 
--- The events of calendars and notes, with the appointments and items that they list but another file brought first.
+-- The events of calendars and notes, with the appointments that they list but another file brought first.
 -- name: events_of_files
 WITH own AS (
     SELECT id, payload FROM event
@@ -1047,14 +1047,12 @@ FROM event e
 WHERE e.stream = %(stream)s
   AND e.id = ANY(ARRAY(
     SELECT id FROM own
-    UNION SELECT jsonb_object_keys(payload -> 'appointments')::uuid FROM own
-    UNION SELECT id FROM event WHERE stream = %(stream)s
-      AND item_of(payload) = ANY(ARRAY(SELECT jsonb_array_elements_text(payload -> 'items') FROM own))))
+    UNION SELECT jsonb_object_keys(payload -> 'appointments')::uuid FROM own))
 ORDER BY e.version;
 
 -- name: links_of_files
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM with_marks(ARRAY(SELECT %(stream)s || '/link/' || unnest(%(files)s::text[] || ARRAY['answered']))) e;
+FROM with_marks(ARRAY(SELECT %(stream)s || '/link/' || unnest(%(files)s::text[]))) e;
 
 -- name: rulings_on_events
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
@@ -1064,29 +1062,18 @@ FROM with_marks(ARRAY(SELECT 'ruling/' || unnest(%(ids)s::text[]))) e;
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e WHERE e.id = ANY(ARRAY(SELECT document FROM calendar_file WHERE stream = %(stream)s AND is_current));
 
--- name: similar_notes
-WITH note AS (
-    SELECT file_of(payload) AS sha256, bool_or(is_namesake) AS is_namesake, sum(hits) AS hits
-    FROM event, LATERAL (
-        SELECT payload ->> 'name' || '.' ^@ ANY(ARRAY[%(stem)s || '.', %(stem)s || ' (', %(stem)s || '(']) AS is_namesake,
-               payload ->> 'text' AS words OFFSET 0) chunk,
-         LATERAL (SELECT count(*) AS hits FROM unnest(%(samples)s::text[]) AS sample WHERE strpos(words, sample) > 0) found
-    WHERE stream = %(stream)s AND kind = 'chunk_imported' AND payload -> 'is_calendar' = 'false'
-      AND CASE WHEN is_namesake OR hits > 0 THEN file_of(payload) <> %(other_than)s AND NOT is_retracted(id) END
-    GROUP BY 1)
+-- name: files_by_name
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM note, LATERAL (SELECT * FROM event WHERE stream = %(stream)s AND key = 'document:' || note.sha256 LIMIT 1) e
-ORDER BY is_namesake DESC, hits DESC, e.version DESC
-LIMIT (SELECT least(greatest(count(*), 1), 5) FROM note WHERE is_namesake);
+FROM (SELECT * FROM event WHERE stream = %(stream)s AND kind = 'document_imported' AND payload ->> 'name' = %(file)s
+      ORDER BY version DESC LIMIT %(limit)s) e
+WHERE NOT is_retracted(e.id);
 
--- name: files_with_items
+-- name: items_by_text
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM with_marks(ARRAY(SELECT %(stream)s || '/item/' || md5(unnest(%(items)s::text[])))) e,
-     LATERAL (SELECT count(*) AS shared FROM jsonb_array_elements_text(e.payload -> 'items') AS item
-              WHERE item IN (SELECT unnest(%(items)s::text[]))) holder
-WHERE NOT is_retracted(e.id)
-ORDER BY shared DESC, e.version DESC
-LIMIT %(limit)s;
+FROM unnest(%(digests)s::text[]) AS digest, LATERAL (
+    SELECT * FROM event
+    WHERE stream = %(stream)s AND kind = 'item_imported' AND payload #>> '{revision,digest}' = digest
+      AND occurred_at BETWEEN %(since)s AND %(until)s OFFSET 0) e;
 
 -- The passages that a person has shared under these keys. A text's further passages add a number to its key.
 -- name: shared_copies

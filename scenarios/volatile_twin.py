@@ -210,7 +210,7 @@ class VolatileTwin:
         new_events = _build_unread_events(files)
         events = [new.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for new in new_events]
         unread_ids = _find_own_texts(events) - {str(stored.id) for stored in earlier}
-        claims = ClaimHistory(self.person, earlier, now)
+        claims = ClaimHistory(self.person, earlier)
         texts = rebuild_texts(events, unread_ids, claims)
 
         uploads = {upload.sha256: upload for _, upload in files}
@@ -225,7 +225,7 @@ class VolatileTwin:
 
         found = _group_statements(extraction, sources)
         stated: list[NewEvent] = []
-        unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, (), now))  # to see what was left out
+        unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, ()))  # to see what was left out
         for number, text in enumerate(unblanked):
             statements = text.list_statements(found[number], claims)
             stated += hide_successors(statements, self.twin.memory.fold, now)
@@ -254,7 +254,7 @@ class VolatileTwin:
         now = self.clock.now()
         fold = self.twin.memory.fold
         events = await self.read_events()
-        claims = ClaimHistory(self.person, events, now)
+        claims = ClaimHistory(self.person, events)
         failed = StatementIndex({id: statement for id, statement in fold.statements.items() if statement.is_set_aside})
         texts = [text for text in rebuild_texts(events, _find_own_texts(events), claims) if text.select_own(failed)]
 

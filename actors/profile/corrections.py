@@ -1,6 +1,6 @@
 """Build the events that correct a profile entry, and keep withheld sentences out of other text."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
 from datetime import datetime
 from math import copysign
 from typing import get_args
@@ -12,7 +12,7 @@ from actors.profile.views import apply_links
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
-from parley.events.twin import Corrected, Forgotten, LinkAnswered, SecrecyInherited, UnreadDismissed
+from parley.events.twin import Corrected, Forgotten, LinkAnswered, SecrecyInherited
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.base import Audience, BaseValue
@@ -20,7 +20,6 @@ from parley.profile.claims import collect_claims, identify_claim
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
-from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.work import Skill, SkillLevel
@@ -136,16 +135,6 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
         if not any(is_repetition(kept, limit) and is_as_strict(kept, limit) for kept in after.limits):
             return limit
     return None
-
-
-def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[NewEvent]:
-    """Build the event that dismisses the unread sentences with these journal IDs. Any other ID is ignored."""
-    values = (fold.statements[id].value for id in ids if id in fold.statements)
-    fingerprints = {value.fingerprint for value in values if isinstance(value, Unread)} - fold.state.dismissed
-    if not fingerprints:
-        return []
-    event = UnreadDismissed(fingerprints=tuple(sorted(fingerprints)))
-    return [NewEvent(stream=twin_address(fold.person), key=f"dismissed:{key}", occurred_at=at, event=event)]
 
 
 def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:

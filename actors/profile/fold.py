@@ -43,7 +43,6 @@ from parley.events.twin import (
     Retracted,
     SecrecyInherited,
     TimeBooked,
-    UnreadDismissed,
     WordsPosted,
 )
 from parley.identity import derive_id, make_chat_key
@@ -161,7 +160,6 @@ class FoldState(BaseModel):
     has_deferred_items: bool = False
     forgotten: frozenset[str] = frozenset()  # events to forget, which the projections may still hold
     silenced: frozenset[str] = frozenset()  # fingerprints of sentences that stay in a file but must not be quoted
-    dismissed: frozenset[str] = frozenset()  # the fingerprints of unread sentences
     undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
     forgotten_answers: frozenset[str] = frozenset()  # about limits, including those that an undo has restored
     forgotten_version: int = 0  # of the latest event that forgot anything
@@ -308,7 +306,7 @@ class ProfileFold:
             profile = self._build_profile(lambda _: True)
             expiries = [entry.valid_until for entry in profile.current if entry.valid_until]
             self._next_expiry = min(expiries, default=None)
-            unconfirmed = state.unread.select_unconfirmed(state.sources, self.statements)
+            unconfirmed = state.unread.select_unconfirmed(self.statements)
             self._profile = profile.replace(
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
                 unread=self._list_unread(unconfirmed),
@@ -431,13 +429,10 @@ class ProfileFold:
         Args:
             unconfirmed: The journal IDs of the unread texts that no confirmation of limits covers.
         """
-        state = self.state
         found: dict[str, UnreadSentence] = {}
         for id, statement in self.statements.items():
             value = statement.value
-            if not isinstance(value, Unread) or value.fingerprint in state.dismissed:
-                continue
-            if value.is_restated or id in unconfirmed:
+            if isinstance(value, Unread) and id in unconfirmed:
                 found[value.fingerprint] = UnreadSentence(
                     id=id,
                     quote=statement.quote,
@@ -445,7 +440,6 @@ class ProfileFold:
                     span=statement.span,
                     confidential=statement.confidential,
                     failed=value.failed,
-                    is_restated=value.is_restated,
                 )
         return list(found.values())
 
@@ -545,8 +539,6 @@ class ProfileFold:
             case SecrecyInherited(entry=id, audience=audience, confidential=confidential) if id in state.statements:
                 state.statements[id] = hide_statement(state.statements[id], audience, confidential=confidential)
                 self._inheriting.discard(id)
-            case UnreadDismissed(fingerprints=fingerprints):
-                state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
                 self._change_consent(change)
             case Retracted(sha256=str()):

@@ -87,7 +87,7 @@ class SourceState(BaseModel):
                 self._add_files(source, [file], event.project)
             case FilesRepeated():
                 self._add_repetition(identify_source(stored.transaction_id), event)
-            case FilesLinked(replaces=True):
+            case FilesLinked():
                 self._add_version(event.sha256, [event.earlier])
             case ReleaseChanged():
                 self._change_release(event, stored.version)
@@ -112,10 +112,8 @@ class SourceState(BaseModel):
 
     def _add_repetition(self, source: str, event: FilesRepeated) -> None:
         """Note that an upload holds earlier files too, whose entries are not stated again."""
-        self._add_files(source, [event.sha256], event.project)
-        if event.is_continuation:
-            self._add_version(event.sha256, event.files)
-        self._add_files(source, event.files, event.project)
+        self._add_files(source, [event.sha256, *event.files], event.project)
+        self._add_version(event.sha256, event.files)
         if event.project:
             for file in event.files:
                 self.shared_files.setdefault(file, set()).add(event.project)

@@ -10,9 +10,8 @@ from typing import NamedTuple
 
 from pydantic import BaseModel, Field
 
-from actors.profile.sources import SourceState
 from parley.events.imports import DocumentImported
-from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated, UnreadDismissed
+from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
@@ -52,43 +51,36 @@ class UnreadState(BaseModel):
     def apply(self, event_id: str, stored: StoredEvent) -> None:
         """Change the state by one event of the journal."""
         match event := stored.event:
-            case DocumentImported(deferred=False, is_understood=False):
+            case DocumentImported(deferred=False, is_understood=False) | DocumentImported(hides_limit=True):
                 source = identify_source(stored.transaction_id, event.connection)
                 self.offline[event_id] = _UnreadText(stored.version, source, event.sha256, event.name)
             case MessageUnread() | ExtractionFinished(may_be_unread=True) if not self.covers_messages:
                 self.offline[event_id] = _UnreadText(stored.version)
-            case PreferenceStated(statement=Statement(value=Unread(is_restated=False), file=str(file))):
+            case PreferenceStated(statement=Statement(value=Unread(), file=str(file))):
                 source = identify_source(stored.transaction_id, event.connection)
                 name = event.statement.source_file
                 self.failed[event_id] = _UnreadText(stored.version, source, file, name, not event.connection)
-            case PreferenceStated(statement=Statement(value=Unread(is_restated=False))):
+            case PreferenceStated(statement=Statement(value=Unread())):
                 self.failed[event_id] = _UnreadText(stored.version)
             case LimitsConfirmed():
                 self.confirmed |= dict.fromkeys(event.sources, stored.version)
-                self.answered_at = stored.occurred_at
-            case UnreadDismissed():
                 self.answered_at = stored.occurred_at
 
     def is_answered_since(self, at: datetime) -> bool:
         """Return whether the person has answered a question about unread text at this time or later."""
         return self.answered_at is not None and self.answered_at >= at
 
-    def select_unconfirmed(self, sources: SourceState, statements: Container[str]) -> dict[str, UnreadSource]:
+    def select_unconfirmed(self, statements: Container[str]) -> dict[str, UnreadSource]:
         """Return the source of each unread text that no confirmation covers, by the text's journal ID, oldest first.
 
-        Offline, a confirmation also covers what its sources bring later, and the other versions of their files. A
+        Offline, a confirmation also covers what its sources bring later. A
         person with an LLM expects their text to be read, so a later failure in a message or a connection asks them
         again. An upload brings nothing later, so one answer covers all of it.
 
         Args:
             statements: The IDs of the statements that still stand.
         """
-        confirmed_files = {text.file for text in self.offline.values() if text.source in self.confirmed}
-        texts: dict[str, _UnreadText] = {}
-        for id, text in self.offline.items():
-            versions = sources.versions.get(text.file, [text.file])
-            if confirmed_files.isdisjoint(versions):
-                texts[id] = text
+        texts = {id: text for id, text in self.offline.items() if text.source not in self.confirmed}
         for id, text in self.failed.items():
             is_new = not self._is_confirmed(text)
             if is_new and id in statements:

@@ -6,14 +6,13 @@ from textwrap import shorten
 from actors.profile.citations import cite_entries, cite_unread
 from parley.profile.entries import Profile
 from parley.profile.lines import describe_entry
-from parley.profile.unread import UnreadCause, UnreadSentence, UnreadSource
+from parley.profile.unread import UnreadCause, UnreadSource
 from parley.rooms.outcomes import Question
 
 CONFIRM = "that is all"
 DISMISS = "dismiss"
 TRY_AGAIN = "try again"
 
-_RESTATED = "This file may state a limit that you had taken back. If it holds, add it again before you dismiss this."
 _WAS_UNREAD = "A room closed before your twin had read all your text."
 _CAUSES: dict[UnreadCause, str] = {
     "awaited": "Your twin is still reading {}.",
@@ -27,7 +26,7 @@ _MAX_NAMED = 3  # passages in one question
 
 
 def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
-    """List the one question about the `sources` with unread text, and one for each limit that a file states again.
+    """List the one question about the `sources` with unread text, if it is due.
 
     Text that will be read in a moment brings no question by itself.
 
@@ -35,9 +34,7 @@ def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds
         holds_up_decision: A closed room is provisional until the person answers, even if no text is unread any more.
     """
     is_due = holds_up_decision or any(source.cause != "awaited" for source in sources)
-    questions = [_ask_to_confirm_limits(profile, sources)] if is_due else []
-    restated = [sentence for sentence in profile.unread if sentence.is_restated]
-    return questions + [_ask_about_restated(profile.person, sentence) for sentence in restated]
+    return [_ask_to_confirm_limits(profile, sources)] if is_due else []
 
 
 def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) -> Question:
@@ -45,7 +42,7 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
 
     The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
     """
-    failed = [sentence for sentence in profile.unread if not sentence.is_restated][:_MAX_NAMED]
+    failed = profile.unread[:_MAX_NAMED]
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
@@ -71,16 +68,3 @@ def _explain_causes(sources: Sequence[UnreadSource]) -> Iterator[str]:
         names = [source.file or "your messages" for source in sources if source.cause == cause]
         if names:
             yield sentence.format(f"{names[0]} and elsewhere" if len(set(names)) > 1 else names[0])
-
-
-def _ask_about_restated(person: str, sentence: UnreadSentence) -> Question:
-    """Build the question about a sentence that states a limit which the person had taken back."""
-    return Question(
-        id=f"twin:unread:{sentence.id}",
-        person=person,
-        kind="unread",
-        title=sentence.source_file or "One of your files",
-        text=f"{_RESTATED}\n“{shorten(sentence.quote, 600, placeholder='…')}”",
-        answers=(DISMISS,),
-        evidence=(cite_unread(sentence),),
-    )

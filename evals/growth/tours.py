@@ -208,7 +208,6 @@ def imports(team: Team) -> None:
     team.visit("change_reading", id=upload, state="running")
     team.visit("change_release", source=upload, projects={PROJECT: True})
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
-    team.visit("change_document: replaces", sha256=sha256(new).hexdigest(), replaces={sha256(old).hexdigest(): True})
 
     chat = f"13/01/2025, 10:00 - {word}: I love {word} jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
     team.call("upload", person=ANA, files={"files": (f"WhatsApp Chat with {word}.txt", chat)})

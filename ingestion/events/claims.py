@@ -1,14 +1,15 @@
 """Keep a file that is read again from undoing what its person has corrected. All imported text passes through here.
 
-A correction holds for the claim, in any file and in any words, until the person says it anew: in a later message or
-diary entry, or in other words in a document of a later date. A corrected sentence is not interpreted again.
+A correction holds for its sentence, which is not interpreted again, and for its claim in any other words, until the
+person says it anew: in a later message, or in other words in a document of a later date. An allergy or an access need
+in a new sentence always counts, because missing one is worse. If they had taken it back, nobody hears of it.
 """
 
 from collections import ChainMap, defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
+from itertools import filterfalse
 
-from ingestion.events.chunking import find_provenance
 from ingestion.events.upload import build_event
 from ingestion.events.versions import hash_parts
 from parley.events.imports import NEVER, TextImported
@@ -17,19 +18,16 @@ from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.claims import fingerprint_claim, identify_claim
 from parley.profile.entries import Correction, DatedBy, Statement
 from parley.profile.extraction import Author, ExtractedStatement, SourceText
-from parley.profile.unread import Unread
-from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
+from parley.profile.withheld import LocatedSentence, fingerprint_statements, fingerprint_texts, locate_sentences
 
 _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else under another heading.
-_REMOVED_LIMIT = "[Removed at your request. It may state an allergy or an access need.]"
 
 
 class ClaimHistory:
     """What a person has stated and corrected, from the `events` of `FileQueries.read_claims`."""
 
-    def __init__(self, author: Author, events: Sequence[StoredEvent], now: datetime) -> None:
+    def __init__(self, author: Author, events: Sequence[StoredEvent]) -> None:
         self._author = author
-        self._now = now
 
         self._stated: dict[str, Statement] = {}  # by journal ID
         self._corrected: dict[str, Statement] = {}  # by journal ID
@@ -41,14 +39,13 @@ class ClaimHistory:
 
         self._silenced: dict[str, datetime] = {}
         self._newly_silenced: dict[str, datetime] = {}
-        self._removed_limits: dict[str, datetime] = {}  # the part of `_silenced` that is not left out unasked
+        self._removed_limits: set[str] = set()  # the part of `_silenced` that is not left out unasked
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
 
         self._unshared: dict[str, datetime] = {}  # like `_silenced`, for what was ended or made private
         self._by_claim: defaultdict[object, list[Statement]] = defaultdict(list)
         self._by_sentence: defaultdict[str, dict[str, list[Statement]]] = defaultdict(dict)  # and then by file
-        self._messages: defaultdict[str, list[Statement]] = defaultdict(list)  # by each key that they state or end
         for id, stated in self._stated.items():
             if id not in self._discarded:
                 self._index(stated, self._corrected.get(id, stated))
@@ -83,7 +80,7 @@ class ClaimHistory:
         Its other statements are discarded, unless they were corrected before.
         """
         self._silenced |= dict.fromkeys(request.silenced, at)
-        self._removed_limits |= dict.fromkeys(self._list_removed_limits(request), at)
+        self._removed_limits.update(self._list_removed_limits(request))
         for id in self._stated.keys() & request.ids:
             if self._stated[id].span:
                 self._corrected[id] = self._stated[id].replace(correction=Correction(change="not_me", at=at))
@@ -101,8 +98,12 @@ class ClaimHistory:
         vital = fingerprint_statements(statement for statement in forgotten if statement.is_vital)
         return vital.intersection(request.silenced)
 
+    def hides_limit(self, text: str) -> bool:
+        """Return whether a text has such a sentence. It stays out, so its person must confirm their limits."""
+        return bool(self._removed_limits) and not self._removed_limits.isdisjoint(fingerprint_texts([text]))
+
     def _index(self, stated: Statement, current: Statement) -> None:
-        """Index the `current` form of a statement by the claim, sentences and keys with which it was first `stated`."""
+        """Index the `current` form of a statement by the claim and sentences with which it was first `stated`."""
         self._by_claim[identify_claim(stated)].append(current)
         if stated.span:
             for sentence in stated.sentences or fingerprint_statements([stated]):
@@ -110,34 +111,24 @@ class ClaimHistory:
                 if current.correction and (current.private or _is_taken_back(current)):
                     self._unshared[sentence] = current.correction.at
 
-        if stated.dated_by == "message" and not _is_removed(current):
-            for key in {stated.key, *stated.supersedes}:
-                self._messages[key].append(current)
-
     def settle(self, source: SourceText, found: Sequence[ExtractedStatement]) -> list[ExtractedStatement]:
         """Return the statements `found` in a file's text, adjusted to what the person has corrected or forgotten.
 
         A corrected sentence gives its earlier entries again. New sentences that repeat a removed claim are noted for
-        `build_silencing_events`. An erased or forgotten allergy stays out, but brings a question.
+        `build_silencing_events`.
         """
-        if not (found or self._by_sentence or self._removed_limits):
+        if not (found or self._by_sentence):
             return []
 
         sentences = locate_sentences(source.own_text, self._fingerprints, source.own_bytes[0])
         since = _get_known_time(source.written_at, source.dated_by)
         settled = [sentence for sentence in sentences if self._is_settled(sentence, since)]
 
-        result = list(self._repeat_entries(settled, source)) if settled else []
+        result = self._repeat_entries(settled, source.written_at)
         for extracted in found:
             quoted = [place for place in sentences if place.start < extracted.end and extracted.start < place.end]
             if kept := self._settle_statement(extracted.statement, quoted, settled):
                 result.append(extracted.replace(statement=kept))
-
-        asked = fingerprint_statements(extracted.statement for extracted in result if extracted.statement.is_unread)
-        for sentence in sentences:
-            removed_at = self._removed_limits.get(sentence.fingerprint, NEVER)
-            if removed_at > since and sentence.fingerprint not in asked:
-                result.append(_ask_without_words(sentence, removed_at, source.written_at))
         return [self._hide_if_silenced(extracted) for extracted in result]
 
     def _settle_statement(
@@ -173,26 +164,6 @@ class ClaimHistory:
         """List the statements taken from the sentence with this fingerprint, in the last file that had it."""
         return next(reversed(self._by_sentence.get(sentence, {}).values()), [])
 
-    def _find_correction_time(self, entry: Statement) -> datetime:
-        """Return when an entry was last corrected, or contradicted in a message or a form. Otherwise `NEVER`."""
-        messages = self._messages.get(entry.key, ()) if entry.dated_by != "message" else ()
-        later = (message for message in messages if message.stated_at >= entry.stated_at)
-        times = [message.stated_at for message in later if identify_claim(message) != identify_claim(entry)]
-        return max([*times, entry.correction.at if entry.correction else NEVER])
-
-    def _is_lifted(self, entry: Statement) -> bool:
-        """Return whether an entry no longer applies: it was taken back, set to unused, or contradicted in a message."""
-        is_contradicted = self._find_correction_time(entry.replace(correction=None)) > NEVER
-        return _is_taken_back(entry) or entry.unused or is_contradicted
-
-    def _needs_question(self, entry: Statement, day: datetime) -> bool:
-        """Return whether to ask the person about a limit that they withdrew, and that a file repeats under `day`.
-
-        That is so if `day` is later than the entry, and not before the day of its withdrawal.
-        """
-        is_limit = entry.is_vital if _is_removed(entry) else entry.value.is_hard and self._is_lifted(entry)
-        return is_limit and day > max(entry.stated_at, self._find_correction_time(entry) - timedelta(days=1))
-
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
         """Return whether the person forgot a sentence or corrected its entries after `since`, so it is not reread.
 
@@ -200,68 +171,36 @@ class ClaimHistory:
         """
         if sentence.words > 1 and self._silenced.get(sentence.fingerprint, NEVER) > since:
             return True
-        times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
+        times = map(_get_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
-    def _repeat_entries(self, settled: Sequence[LocatedSentence], source: SourceText) -> Iterator[ExtractedStatement]:
-        """Yield copies of the entries that the corrected (`settled`) sentences gave before, placed in this text."""
-        dates = [(0, NEVER if source.dated_by == "upload" else source.written_at)]
-        dates += find_provenance(source, self._author, self._now.date()).entries
-        days: defaultdict[str, list[datetime]] = defaultdict(list)
-        for sentence in settled:
-            days[sentence.fingerprint].append(next(day for start, day in reversed(dates) if start <= sentence.start))
-
-        places = {sentence.fingerprint: sentence for sentence in settled}
-        distinct: dict[object, tuple[Statement, LocatedSentence]] = {}
-        for fingerprint, place in places.items():
-            for entry in self._list_entries(fingerprint):
-                distinct[identify_claim(entry), entry.wording] = (entry, place)
-
-        for entry, place in distinct.values():
-            earlier_starts = [places[sentence].start for sentence in entry.sentences[:-1] if sentence in places]
-            start = min([place.start, *earlier_starts])
-            for copy in self._copy_entry(entry, place.fingerprint, days[place.fingerprint], source.written_at):
-                yield ExtractedStatement(statement=copy, source=0, start=start, end=place.end)
-
-    def _copy_entry(
-        self, entry: Statement, sentence: str, days: Sequence[datetime], written_at: datetime
-    ) -> list[Statement]:
-        """Copy an entry for a text that repeats its sentence (a fingerprint) under the dates `days`.
-
-        A date may merely have moved. So a lifted entry holds again only if its sentence stands under dates both before
-        and after its correction. Otherwise it stays as corrected, and the person may be asked about it.
-        """
-        copy = entry.hide_words(self._author.timezone) if sentence in self._silenced else entry
-        first = min(days)
-        last = max(days)
-
-        is_lasting = entry.was_ended or not entry.valid_until
-        if is_lasting and self._is_lifted(entry) and first < self._find_correction_time(entry) < last:
-            copy = copy.replace(stated_at=last, dated_by="header", valid_from=last, valid_until=None)
-            return [copy.replace(was_ended=False, unused=False, correction=Correction(change="use", at=last))]
-
-        copies = [] if _is_removed(entry) else [_date_like(copy, entry, max(written_at, last))]
-        if self._needs_question(entry, last):
-            copies.append(_ask_about(copy))
-        return copies
+    def _repeat_entries(self, settled: Sequence[LocatedSentence], written_at: datetime) -> list[ExtractedStatement]:
+        """Return copies of the entries that the corrected (`settled`) sentences gave before, placed in this text."""
+        copies: dict[object, ExtractedStatement] = {}
+        for place in settled:
+            for entry in filterfalse(_is_removed, self._list_entries(place.fingerprint)):
+                copy = entry.hide_words(self._author.timezone) if place.fingerprint in self._silenced else entry
+                copy = _date_like(copy, entry, written_at)
+                extracted = ExtractedStatement(statement=copy, source=0, start=place.start, end=place.end)
+                copies.setdefault((identify_claim(entry), entry.wording), extracted)
+        return list(copies.values())
 
     def _keep_missed_limit(self, statement: Statement, earlier: Sequence[Statement]) -> Statement | None:
         """Keep a new reading of a corrected sentence only if it is a hard limit that the `earlier` ones missed.
 
-        If it may be a limit that the person has lifted, a vital one becomes a question. None means that it is dropped.
+        None means that it is dropped.
         """
         if not statement.value.is_hard or any(entry.key == statement.key for entry in earlier):
             return None
         statement = statement.inherit_privacy(earlier)
-        if any(entry.value.is_hard and self._is_lifted(entry) for entry in earlier):  # It may be that one.
-            return _ask_about(statement) if statement.is_vital else None
+        if any(entry.value.is_hard and _is_lifted(entry) for entry in earlier):  # It may be that one.
+            return _keep_unheard(statement) if statement.is_vital else None
         return self.apply_corrections(statement)
 
     def apply_corrections(self, statement: Statement) -> Statement | None:
         """Return a statement from a file with the person's earlier corrections of the same claim applied.
 
-        None means that they removed the claim and this does not say it anew; its sentences are then noted for hiding. A
-        withdrawn limit that may be meant anew becomes an `Unread` statement, which they are asked about.
+        None means that they removed the claim and this does not say it anew; its sentences are then noted for hiding.
         """
         known = self._by_claim.get(identify_claim(statement), [])
         sentences = fingerprint_statements([statement])
@@ -274,19 +213,18 @@ class ClaimHistory:
                 statement = restrictions.apply(statement)
         statement = statement.inherit_privacy(entry for entry in known if entry.correction and entry.confidential)
 
-        last = max(reversed(known), key=self._find_correction_time, default=None)
-        if last and self._find_correction_time(last) > since:
-            is_reworded = statement.is_vital and not unchanged and self._is_lifted(last)
-            is_redated = statement.is_dated and self._needs_question(last, statement.stated_at)
-            may_be_new = statement.dated_by != "message" and (is_reworded or is_redated)
-            return _ask_about(statement) if may_be_new else self._follow(statement, last)
+        last = max(reversed(known), key=_get_correction_time, default=None)
+        if last and _get_correction_time(last) > since:
+            is_new = last not in unchanged and statement.stated_at > _get_correction_time(last)
+            is_restated = statement.is_vital and is_new and _is_lifted(last)
+            return _keep_unheard(statement) if is_restated else self._follow(statement, last)
 
         line = max(statement.sentences[-1:] or sentences, default="")
         claim = fingerprint_claim(statement)
         silenced = [self._silenced.get(fingerprint, NEVER) for fingerprint in (line, claim)]
         if not known and max(silenced) > since:
-            is_doubtful = statement.is_vital and min(silenced) <= since  # Either the words or the claim are new.
-            return _ask_about(statement) if is_doubtful else self._silence(statement, max(silenced))
+            is_restated = statement.is_vital and min(silenced) <= since  # Either the words or the claim are new.
+            return _keep_unheard(statement) if is_restated else self._silence(statement, max(silenced))
 
         if unchanged and since == NEVER and not (statement.is_vital and statement.is_dated):
             return _date_like(statement, max(unchanged, key=lambda entry: entry.stated_at), statement.stated_at)
@@ -303,12 +241,12 @@ class ClaimHistory:
         a wider audience.
         """
         if _is_removed(corrected):
-            return self._silence(statement, self._find_correction_time(corrected))
+            return self._silence(statement, _get_correction_time(corrected))
 
         copy = statement.replace(unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
         if _is_taken_back(corrected):
             copy = copy.revise(copy.replace(valid_until=corrected.valid_until))
-            self._unshared |= dict.fromkeys(statement.sentences, self._find_correction_time(corrected))
+            self._unshared |= dict.fromkeys(statement.sentences, _get_correction_time(corrected))
         if corrected.span and corrected.correction:
             copy = copy.replace(status=corrected.status, value=corrected.value)
         if corrected.quote == statement.quote:
@@ -366,19 +304,19 @@ def _is_taken_back(entry: Statement) -> bool:
     return entry.was_ended or (entry.correction is not None and entry.correction.change in ("not_me", "not_any_more"))
 
 
-def _ask_about(statement: Statement) -> Statement:
-    """Turn a statement into an unread sentence, which the person is asked to enter or dismiss."""
-    value = Unread(fingerprint=fingerprint_sentence(statement.quote), is_restated=True)
-    return statement.replace(value=value, supersedes=())
+def _is_lifted(entry: Statement) -> bool:
+    """Return whether an entry was taken back, or set to unused."""
+    return _is_taken_back(entry) or entry.unused
 
 
-def _ask_without_words(sentence: LocatedSentence, removed_at: datetime, written_at: datetime) -> ExtractedStatement:
-    """Build the question about a removed sentence, without bringing its words back. It is asked once per removal."""
-    value = Unread(fingerprint=hash_parts(sentence.fingerprint, removed_at.timestamp()), is_restated=True)
-    statement = Statement(
-        value=value, quote=_REMOVED_LIMIT, origin="offline", stated_at=written_at, valid_from=written_at
-    )
-    return ExtractedStatement(statement=statement.make_private(), source=0, start=sentence.start, end=sentence.end)
+def _get_correction_time(entry: Statement) -> datetime:
+    """Return when an entry was last corrected, or else `NEVER`."""
+    return entry.correction.at if entry.correction else NEVER
+
+
+def _keep_unheard(statement: Statement) -> Statement:
+    """Return a limit that counts in its person's own checks, and of which not even the mediator hears."""
+    return statement.make_private(confidential=True).restrict("self")
 
 
 def _date_like(copy: Statement, original: Statement, latest: datetime) -> Statement:

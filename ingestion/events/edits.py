@@ -7,7 +7,7 @@ The copies belong to the newer file, so they outlast the earlier one.
 import asyncio
 from bisect import bisect_right
 from collections import defaultdict, deque
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import pairwise
@@ -19,6 +19,8 @@ from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.spans import CharSpan
 from ingestion.parsers.blocks import Block, BlockKind, split_blocks
 from ingestion.parsers.dates.written_dates import find_header_date
+from memory.journal.file_queries import FileQueries
+from memory.journal.text_queue import TextQueue
 from parley.events.imports import ChunkImported, EntitiesFound
 from parley.events.twin import PreferenceStated, Retracted
 from parley.journal import StoredEvent, select, select_events
@@ -117,6 +119,18 @@ class EarlierVersion:
             is_unread = any(chunk.start < end and start < chunk.end for chunk in self._unread)
             if not (is_unread or any(statement.is_unread for statement in paragraph.statements)):
                 yield paragraph
+
+
+async def load_earlier_versions(
+    queue: TextQueue, history: FileQueries, files: Collection[str]
+) -> dict[str, EarlierVersion]:
+    """Load the earlier version of each of these files that has one, by the SHA-256 of the newer."""
+    links, unread = await queue.find_earlier_versions(files)
+    if not links:
+        return {}
+
+    events = await history.read_files(links.values())
+    return collect_earlier_versions(links, [*events, *await history.read_rulings(events)], unread)
 
 
 def collect_earlier_versions(

@@ -6,7 +6,7 @@ from ingestion.events.authorship import DocumentAuthorship
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_preference_event, shorten_key
-from ingestion.events.versions import ItemVersion, hash_parts
+from ingestion.events.versions import FIELD_PREFIX, ItemVersion, hash_parts
 from ingestion.parsers.base import ParsedDocument, StructuredFact
 from ingestion.parsers.dates.written_dates import to_aware_datetime
 from parley.events.imports import NEVER, Revision
@@ -27,7 +27,7 @@ def build_fact_versions(
     whole = build_document_source(document, upload)
     for fact in document.stated:
         quote = data[fact.start : fact.end].decode()
-        name = f"stated:{document.source}:{fact.slot}"
+        name = f"{FIELD_PREFIX}{document.source}:{fact.slot}"
         since = to_aware_datetime(fact.since, upload.timezone) if fact.since else None
         until = to_aware_datetime(fact.until, upload.timezone) if fact.until else None
         stated_at = until or NEVER  # An export in which a job has ended is the later one.

@@ -11,11 +11,10 @@ from functools import cached_property
 from ingestion.events import secrecy
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Provenance, Wordpieces, attribute_passages, find_provenance, split_passages
-from ingestion.events.facts import build_fact_versions
 from ingestion.events.replies import EarlierMessage, add_context, link_replies
 from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_event, build_preference_event, shorten_key
-from ingestion.events.versions import ItemVersion, hash_parts, list_item_ids
+from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.extraction.privacy import find_private_spans
 from ingestion.parsers.base import Item, ParsedDocument
 from parley.events.imports import NEVER, ItemImported, ReplyLinks, Revision
@@ -201,13 +200,3 @@ def add_origin(text: SourceText, source: str, title: str) -> SourceText:
     """
     context = title if source in ("mail", "website") else ""
     return text.replace(context=context, to_assistant=source == "assistant")
-
-
-def list_replaceable_items(document: ParsedDocument, upload: UploadContext) -> list[str]:
-    """Return the IDs of a transcript's turns or a file's structured facts, which go if a newer version lacks them.
-
-    A chat's messages stay, so it has none.
-    """
-    if document.source in ("transcript", "meeting"):
-        return sorted(set(map(build_item_id, document.items)))
-    return [] if document.items else list_item_ids(build_fact_versions(document, upload))

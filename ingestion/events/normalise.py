@@ -10,7 +10,7 @@ from datetime import datetime
 from ingestion.events.appointments import build_appointment_events
 from ingestion.events.authorship import find_document_provenance, has_no_author
 from ingestion.events.chunking import Wordpieces, attribute_passages, split_chunks
-from ingestion.events.items import DocumentItems, list_replaceable_items
+from ingestion.events.items import DocumentItems
 from ingestion.events.statements import build_document_source, locate_notes
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.extraction.privacy import find_private_spans
@@ -49,7 +49,7 @@ def build_document_events(
         size=upload.size,
         is_dated=document.dated is not None,
         connection=upload.connection,
-        items=list_replaceable_items(document, upload),
+        is_watched=upload.is_watched,
     )
     events: list[NewEvent] = [build_event(upload.person, f"document:{upload.sha256}", source.written_at, imported)]
     if document.items:

@@ -26,6 +26,7 @@ class UploadContext(Value):
         size: Size in bytes.
         project: The project it is shared with, if any.
         connection: The `kind/name` of the connection that fetched it, if any.
+        is_watched: It comes from a watched folder.
         own: It comes from the person's connected site or account.
         is_description: It is no file, but words that the person typed about themselves.
         claimed: The byline under which they have said that they wrote it, if any.
@@ -43,6 +44,7 @@ class UploadContext(Value):
     uploaded_at: AwareDatetime
     project: str | None = None
     connection: str | None = None
+    is_watched: bool = False
     own: bool | None = None
     is_description: bool = False
     claimed: tuple[str, ...] = ()

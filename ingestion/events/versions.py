@@ -15,6 +15,9 @@ from parley.events.imports import AppointmentImported, CalendarCovered, Entities
 from parley.events.twin import Forgotten, PreferenceStated, Retracted
 from parley.journal import NewEvent, StoredEvent, select, select_events
 
+FIELD_PREFIX = "stated:"
+"""Begins the ID of an item that is only a statement, such as a job or a rating."""
+
 
 class ItemVersion(NamedTuple):
     """One version of an item with the events it produces, the item's own event first."""
@@ -121,7 +124,8 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
     replaces_other_file = any(get_file_hash(old.event) != file for old in stored if str(old.id) in active)
     is_confided = isinstance(first.event, ItemImported) and first.event.confidential
     replacer = file if replaces_other_file or is_confided else None  # With one, projects lose their copies too.
-    event = Retracted(item=revision.item, ids=tuple(active), sha256=replacer)
+    exposed = [str(entry.id) for entry in select(stored, PreferenceStated)] if is_confided else []
+    event = Retracted(item=revision.item, ids=(*active, *exposed), sha256=replacer)
     key = f"retracted:{hash_parts(revision.item)}:{cause}"
     return [NewEvent(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *events]
 
@@ -154,13 +158,18 @@ def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozens
 
 
 def _find_active(stored: Sequence[StoredEvent]) -> dict[str, Revision]:
-    """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival."""
+    """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival.
+
+    The entries of a text are left out. They outlast its revision, unless `ingestion.replacements` ends them.
+    """
     retracted_ids = collect_retracted_ids(stored)
     active: dict[str, Revision] = {}
     for stored_event in stored:
         event_id = str(stored_event.id)
         revision = get_revision(stored_event.event)
-        if revision and not revision.arrived_late and event_id not in retracted_ids:
+        if revision is None or revision.arrived_late or event_id in retracted_ids:
+            continue
+        if revision.item.startswith(FIELD_PREFIX) or not isinstance(stored_event.event, PreferenceStated):
             active[event_id] = revision
     return active
 

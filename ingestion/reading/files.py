@@ -9,11 +9,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
 from datetime import datetime
 from functools import partial
-from zoneinfo import ZoneInfo
 
 from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.edits import extract_changes, find_edits
+from ingestion.events.edits import extract_changes, find_edits, load_earlier_versions
 from ingestion.events.mentions import build_name_events
 from ingestion.events.statements import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
@@ -22,8 +21,6 @@ from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import trim_context
 from ingestion.ports import KnownEntries, ReadingTwin
-from ingestion.replacements.store import ReplacementStore
-from ingestion.steps.editing import load_earlier_versions
 from ingestion.steps.stores import IngestionStores
 from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
@@ -131,7 +128,7 @@ class FileReader:
         """Load a batch's texts from the journal. Mark those gone as replaced."""
         ids = {queued.id for queued in batch}
         events = await self._history.read_claims(keys=await self._queue.list_keys(ids))
-        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._stores.clock.now()))
+        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return texts
@@ -205,7 +202,7 @@ class FileReader:
             statements = [extracted.statement for of_text in found.values() for extracted in of_text]
             sources = [text.source for text in found]
             events = await FileQueries(query, uid).read_claims(statements, sources, keys)
-            claims = ClaimHistory(self._author, events, now)
+            claims = ClaimHistory(self._author, events)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
@@ -218,10 +215,6 @@ class FileReader:
         states: dict[str, TextState | None] = {id: "failed" if id in failed else read for id in ids}
         finish = partial(self._queue.finish, files, states)
         await stores.journal.transact(self._stream, plan, transaction, finish)
-
-        replacements = ReplacementStore(stores.journal, uid, ZoneInfo(self._author.timezone), now)
-        for calendar in {text.sha256 for text in found if text.is_calendar_note}:
-            await replacements.link_file(calendar, transaction)  # An earlier export keeps the entries that it repeats.
 
 
 class _ProfileUpdate:

@@ -1,1 +1,1 @@
-"""Calendars and notes that replace earlier ones. Start at `store.py`."""
+"""What a newer file does to an earlier one. Start at `newer.py`."""

@@ -10,6 +10,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.replacements.messages import match_messages
 from ingestion.steps.stores import IngestionStores
 from memory.journal.file_queries import FileAuthors
 from memory.journal.uploads import FileJob
@@ -59,6 +60,8 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors(has_llm=stores.has_llm)
     person = await stores.registry.get_person(job.person)
     document = await _load_document(stores, job, person, has_llm=earlier.has_llm)
+    if not job.connection:
+        document = await match_messages(stores.open_history(job.person), document)
 
     stored_chunks = await _load_chunks(stores, job)
     if stored_chunks and stored_chunks[0].transaction_id != job.transaction_id:
@@ -139,6 +142,7 @@ async def _load_upload(stores: IngestionStores, job: FileJob, person: Person) ->
         project=job.project if is_member else None,
         uploaded_at=job.uploaded_at,
         connection=job.connection,
+        is_watched=job.is_watched,
         own=job.own,
         answers=await stores.documents.list_speaker_answers(job.person),
         members=await _list_other_members(stores, job),

@@ -1,6 +1,6 @@
 """Compare a parsed file with the journal, to decide what is left to import and when it is read."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass
 from itertools import batched
 
@@ -11,10 +11,9 @@ from ingestion.parsers.base import Item
 from ingestion.steps.neighbours import load_neighbours
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
-from ingestion.steps.repetition import find_repetition
 from ingestion.steps.stores import IngestionStores
 from memory.journal.uploads import FileJob
-from parley.events.imports import FilesRepeated, ItemImported
+from parley.events.imports import ItemImported
 from parley.journal import select
 from parley.profile.extraction import SourceText
 
@@ -34,7 +33,7 @@ class ImportPlan:
         is_new_document: Whether the journal lacks the document's own event.
         is_bulk: Whether the uploader has too many new messages to read at once.
         is_deferred: Whether extraction is left to the text queue.
-        repetition: The files of other uploads that it repeats in full, if any.
+        earlier_files: The hashes of the files of other uploads that brought its known items, or of this very file.
     """
 
     known_items: Sequence[Item]
@@ -44,7 +43,7 @@ class ImportPlan:
     is_new_document: bool
     is_bulk: bool
     is_deferred: bool
-    repetition: FilesRepeated | None
+    earlier_files: Set[str]
 
     def list_new_texts(self) -> list[SourceText]:
         """List the uploader's texts that were not imported before, without repeats and oldest first."""
@@ -65,7 +64,8 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
 
     document_texts = collect_sources(file.document, file.upload)
     stored_document = await stores.journal.find(file.stream, file.head[0].key)
-    is_copy = stored_document is not None and stored_document.transaction_id != file.job.transaction_id
+    if stored_document and stored_document.transaction_id != file.job.transaction_id:
+        earlier_files.add(file.job.sha256)
     return ImportPlan(
         known_items=known_items,
         new_items=new_items,
@@ -74,21 +74,21 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
         is_new_document=stored_document is None,
         is_bulk=is_bulk,
         is_deferred=is_bulk or stores.has_llm,
-        repetition=await find_repetition(stores, file, earlier_files, is_copy=is_copy),
+        earlier_files=set() if file.job.connection else earlier_files,  # All that it fetches is one source anyway.
     )
 
 
 async def _split_known_and_new(
     stores: IngestionStores, file: ParsedFile, progress: ProgressReporter
-) -> tuple[list[Item], list[Item], dict[str, str]]:
+) -> tuple[list[Item], list[Item], set[str]]:
     """Return the items that the journal holds already, and the new or changed ones.
 
-    The third result has, by item ID, the SHA-256 of each file of another upload that first brought one. The stored
-    events are also noted in `progress` and `file.items`.
+    The third result has the hashes of the files of other uploads that brought any. What those have left unread is now
+    this file's to read. The stored events are also noted in `progress` and `file.items`.
     """
     known: list[Item] = []
     new: list[Item] = []
-    earlier_files: dict[str, str] = {}
+    earlier_files: set[str] = set()
     for batch in batched(file.document.items, _ITEMS_PER_LOOKUP):
         stored = await stores.journal.read_items(file.stream, [build_item_id(item) for item in batch])
         progress.track(stored)
@@ -101,10 +101,9 @@ async def _split_known_and_new(
             else:
                 new.append(item)
 
-        for earlier in select(stored, ItemImported):
-            item_id = earlier.event.revision.item
-            if earlier.transaction_id != file.job.transaction_id:
-                earlier_files.setdefault(item_id, earlier.event.sha256)
+        if earlier := [item for item in select(stored, ItemImported) if item.transaction_id != file.job.transaction_id]:
+            earlier_files.update(item.event.sha256 for item in earlier)
+            await stores.open_queue(file.job.person).take_over(file.job.sha256, [str(item.id) for item in earlier])
     return known, new, earlier_files
 
 

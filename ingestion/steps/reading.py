@@ -61,7 +61,7 @@ async def _prepare_texts(stores: IngestionStores, file: ParsedFile, texts: Seque
     """Return the texts as the extractor gets them: with their project, and with forgotten sentences blanked."""
     job = file.job
     events = await stores.open_history(job.person).read_claims()
-    claims = ClaimHistory(file.upload.writer, events, job.uploaded_at)
+    claims = ClaimHistory(file.upload.writer, events)
     is_ahead = await stores.open_queue(job.person).has_waiting()
 
     prepared: list[SourceText] = []
@@ -80,4 +80,4 @@ async def _load_related_claims(
         statements += [stated.statement for stated in select_events(version.events, PreferenceStated)]
 
     events = await stores.open_history(file.job.person).read_claims(statements, texts)
-    return ClaimHistory(file.upload.writer, events, file.job.uploaded_at)
+    return ClaimHistory(file.upload.writer, events)

@@ -7,7 +7,6 @@ The uploader's own texts enter the text queue in the same commit: as "waiting" i
 from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import batched
-from zoneinfo import ZoneInfo
 
 from ingestion.events.appointments import build_appointment_events
 from ingestion.events.authorship import build_item_id
@@ -18,7 +17,6 @@ from ingestion.events.upload import build_event
 from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
 from ingestion.extraction.llm import measure_source, measure_text, trim_context
 from ingestion.parsers.base import Item
-from ingestion.replacements.store import ReplacementStore
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.planning import ImportPlan
 from ingestion.steps.progress import ProgressReporter
@@ -30,7 +28,7 @@ from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import add_texts
 from memory.postgres import Connection
 from parley.events.base import ByteRange
-from parley.events.imports import ChunkImported, DocumentImported, ItemImported
+from parley.events.imports import ChunkImported, DocumentImported, FilesLinked, FilesRepeated, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.extraction import ExtractedStatement
@@ -85,11 +83,10 @@ class FileWriter:
         imported = document.event.replace(
             private_quotes=_list_private_quotes(stated), deferred=self._has_llm, is_understood=self._is_understood
         )
+        texts = [item.text for item in self._plan.new_items] or [self._file.document.text]
+        imported = imported.replace(hides_limit=any(map(self._claims.hides_limit, texts)))
         events = [document.replace(event=imported), *coverage, *silencing, *stated]
-        if repetition := self._plan.repetition:
-            upload = self._file.upload
-            key = f"repeated:{self._job.upload}:{upload.sha256}"
-            events.append(build_event(upload.person, key, upload.uploaded_at, repetition))
+        events += map(self._link_to, sorted(self._plan.earlier_files))
 
         stored = await self._journal.append(events, self._job.transaction_id)
         self._progress.track(stored)
@@ -141,12 +138,16 @@ class FileWriter:
         await self._commit_versions(versions)
         await self._progress.advance(len(file.document.stated))
 
-    async def link_to_other_versions(self) -> None:
-        """Journal which of the uploader's other files this one replaces, or is replaced by."""
+    def _link_to(self, earlier: str) -> NewEvent:
+        """Build the event that names a file of another upload, which has brought some or all of this one."""
         upload = self._file.upload
-        replacements = ReplacementStore(self._journal, self._job.person, ZoneInfo(upload.timezone), upload.uploaded_at)
-        events = await replacements.link_file(upload.sha256, self._job.transaction_id)
-        self._progress.track(stored for stored in events if stored.stream == self._file.stream)
+        if earlier != upload.sha256:
+            link = FilesLinked(sha256=upload.sha256, earlier=earlier)
+            return build_event(upload.person, f"linked:{upload.sha256}:{earlier}", upload.uploaded_at, link)
+
+        project = None if self._file.document.calendar else upload.project  # A calendar's notes are never shared.
+        repetition = FilesRepeated(sha256=earlier, files=(earlier,), project=project)
+        return build_event(upload.person, f"repeated:{self._job.upload}:{earlier}", upload.uploaded_at, repetition)
 
     def _build_document_statements(self) -> list[NewEvent[PreferenceStated]]:
         """Build the events for what was found in the continuous text or the calendar notes."""

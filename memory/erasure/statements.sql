@@ -289,8 +289,14 @@ JOIN upload_file target ON target.source = later.source AND target.upload = ANY(
 WHERE u.person = %(person)s AND later.sha256 <> ALL(%(files)s) AND later.number > target.number
   AND later.source NOT IN ('', 'document');
 
+-- Unread messages that a newer export has taken over go back to the file that brought them.
 -- name: drop_files
 WITH target AS (DELETE FROM upload_file WHERE upload = ANY(%(uploads)s) RETURNING upload, place::text),
+returned AS (
+    UPDATE text_queue q SET sha256 = e.payload ->> 'sha256', state = replace(q.state, 'waiting', 'paused')
+    FROM upload u JOIN upload_file f ON f.upload = u.id, event e
+    WHERE u.id = ANY(%(uploads)s) AND q.person = u.person AND q.sha256 = f.sha256
+      AND e.id = q.id AND e.payload ->> 'sha256' <> q.sha256),
 letters AS (DELETE FROM dead_letter WHERE (args ->> 'upload', args ->> 'place') IN (SELECT * FROM target))
 SELECT upload FROM target;
 

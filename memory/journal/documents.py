@@ -81,6 +81,7 @@ class DocumentStore:
             "at": await self.next_timestamp(upload.person, self._clock.now()),
             "transaction_id": upload.transaction_id,
             "connection": upload.connection,
+            "is_watched": upload.is_watched,
             "reading": upload.reading.state,
             "read_since": upload.reading.since,
             "left_out": [_sanitise_reason(reason) for reason in upload.left_out],
@@ -208,7 +209,7 @@ class DocumentStore:
     async def list_doubtful_files(self, person: str, uploads: int) -> list[FileRecord]:
         """List the ingested files that a person may be asked about, among this many of their latest `uploads`.
 
-        These are the files in which it is unclear which author they are, and those linked to another version.
+        These are the files in which it is unclear which author they are.
         """
         return await self._postgres.fetch_records(FileRecord, "doubtful_files", person=person, uploads=uploads)
 

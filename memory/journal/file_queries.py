@@ -1,12 +1,11 @@
 """What the journal holds of a person's files, who wrote them, and which of those authors the person is."""
 
-import json
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Literal
 
 from memory.journal.events import EventQuery
-from parley.events.imports import DocumentImported, ItemImported
+from parley.events.imports import DocumentImported
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select_events
 from parley.profile.entries import Statement
@@ -15,6 +14,8 @@ from parley.profile.withheld import fingerprint_texts
 from parley.records import Value
 
 type NameMatch = Literal["certain", "likely", "doubtful", "unknown", "excluded"]
+
+_MAX_NAMESAKES = 20
 
 SELF = "Me"
 """The name of an author whom a file shows to be its owner, without naming them."""
@@ -62,10 +63,7 @@ class FileQueries:
         return sorted(found, key=lambda stored: stored.version)
 
     async def read_links(self, files: Collection[str]) -> list[StoredEvent]:
-        """Return the events that link these files to other versions, or record their edits of imported items.
-
-        All links about which the person has answered a question are included too.
-        """
+        """Return the events that link these files to other versions, or record their edits of imported items."""
         return await self._query("links_of_files", stream=self._stream, files=list(files))
 
     async def read_rulings(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
@@ -85,31 +83,16 @@ class FileQueries:
         return await self._query("messages_around", stream=self._stream, threads=list(threads), times=list(times))
 
     async def list_calendars(self) -> set[str]:
-        """Return the hashes of the calendar files that are current, or from which statements were extracted."""
+        """Return the hashes of the calendar files that are current."""
         return await self._find_files("current_calendars")
 
-    async def find_notes(self, other_than: str, stem: str, samples: list[str]) -> set[str]:
-        """Return the hashes of the notes that may be earlier versions of the file `other_than`.
+    async def find_notes(self, name: str) -> set[str]:
+        """Return the hashes of the current files among the latest that have this name."""
+        return await self._find_files("files_by_name", file=name, limit=_MAX_NAMESAKES)
 
-        These are up to five whose file name has this `stem`, or else the one that contains most of the sentences in
-        `samples`.
-        """
-        return await self._find_files("similar_notes", other_than=other_than, stem=stem, samples=samples)
-
-    async def find_holders(self, items: Collection[str], limit: int | None = None) -> set[str]:
-        """Return the hashes of the current files that contain any of these imported items, given by ID.
-
-        With `limit`, return only that many: those that contain the most.
-        """
-        return await self._find_files("files_with_items", items=list(items), limit=limit)
-
-    async def select_complete(self, files: set[str], items: Collection[str]) -> set[str]:
-        """Return those of the `files` that have brought nothing but these imported items, given by ID."""
-        if not files:
-            return set()
-        by_id = json.dumps(dict.fromkeys(items))  # Postgres finds a key by bisection, but scans an array.
-        beyond = await self._query("items_beyond", stream=self._stream, files=list(files), items=by_id)
-        return files - {item.sha256 for item in select_events(beyond, ItemImported)}
+    async def find_messages(self, digests: Collection[str], since: datetime, until: datetime) -> list[StoredEvent]:
+        """Return the imported items of a period whose revisions have these digests."""
+        return await self._query("items_by_text", stream=self._stream, digests=list(digests), since=since, until=until)
 
     async def _find_files(self, statement: str, **parameters: object) -> set[str]:
         """Run a named statement that selects imported documents, and return their hashes."""

@@ -310,17 +310,8 @@ WHERE NOT EXISTS (SELECT FROM upload_file f JOIN upload u ON u.id = f.upload
                   WHERE f.sha256 = earlier AND u.person = %(person)s AND f.speakers -> 'needs_answer' = 'true')
 ORDER BY newer, queued.untried, document.version DESC;
 
--- The uploads are locked first, as for a choice of what to read.
--- name: resize_queued_texts
-WITH given AS MATERIALIZED (
-    SELECT q.id, u.id AS upload, size.chars, q.chars - size.chars AS saved
-    FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS size (id, chars)
-    JOIN text_queue q USING (id) JOIN upload u USING (person, transaction_id) FOR NO KEY UPDATE OF u
-), resized AS (
-    UPDATE text_queue q SET chars = given.chars FROM given WHERE q.id = given.id
-)
-UPDATE upload u SET queued_chars = queued_chars - total.saved
-FROM (SELECT upload, sum(saved) AS saved FROM given GROUP BY upload) total WHERE u.id = total.upload;
+-- name: take_over_texts
+UPDATE text_queue SET sha256 = %(sha256)s WHERE id = ANY(%(ids)s::uuid[]) AND state IN ('paused', 'skipped');
 
 -- name: remove_queued_texts
 DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);
@@ -337,9 +328,9 @@ UPDATE text_queue SET state = 'failed' WHERE person = %(person)s AND sha256 = %(
 
 -- The dead letter of messages names no file.
 -- name: redrive_texts
-UPDATE text_queue SET state = 'waiting'
-WHERE person = %(person)s AND state = 'failed'
-  AND sha256 IS NOT DISTINCT FROM (SELECT sha256 FROM upload_file WHERE upload = %(upload)s AND place = %(place)s);
+UPDATE text_queue q SET state = 'waiting'
+WHERE person = %(person)s AND state = 'failed' AND (SELECT payload ->> 'sha256' FROM event WHERE id = q.id)
+      IS NOT DISTINCT FROM (SELECT sha256 FROM upload_file WHERE upload = %(upload)s AND place = %(place)s);
 
 -- The files are ingested only once the new statements are projected too.
 -- name: extend_files
@@ -435,12 +426,3 @@ FROM upload u, (
     SELECT DISTINCT sha256, transaction_id FROM text_queue
     WHERE person = %(person)s AND state = 'waiting' AND sha256 IN (SELECT sha256 FROM upload_file WHERE upload = %(upload)s)) due
 WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = due.sha256 AND f.version IS NOT NULL;
-
--- name: items_beyond
--- For each of these files, one of its messages, posts or pages that is not among `items`.
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM unnest(%(files)s::text[]) AS file, LATERAL (
-    SELECT * FROM event
-    WHERE stream = %(stream)s AND kind = 'item_imported' AND file_of(payload) = file
-      AND NOT %(items)s::jsonb ? item_of(payload)
-    LIMIT 1) e;

@@ -132,9 +132,9 @@ class TextQueue:
         """Move all texts, or those `since` a day, from the state `old` to `state`, and have the queue read."""
         await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state, since))
 
-    async def resize(self, sizes: Mapping[str, int]) -> None:
-        """Correct the characters of queued texts, by journal ID, and the totals of their uploads. Safe to repeat."""
-        await self._postgres.execute("resize_queued_texts", ids=[*sizes], chars=[*sizes.values()])
+    async def take_over(self, sha256: str, ids: Collection[str]) -> None:
+        """Count the paused and skipped texts among these as those of a newer export, whose upload decides on them."""
+        await self._postgres.execute("take_over_texts", sha256=sha256, ids=[*ids])
 
     async def list_messages(self) -> list[QueuedText]:
         """List a batch of waiting messages in the order of writing, since each may amend the one before."""

@@ -102,6 +102,7 @@ class NewUpload:
         left_out: Which archive members were skipped, and why.
         connection: The `kind/name` of the connected source they came from, if any.
         reading: What the LLM may read of them.
+        is_watched: They come from a watched folder.
     """
 
     person: PersonId
@@ -111,6 +112,7 @@ class NewUpload:
     left_out: Sequence[str] = ()
     connection: str | None = None
     reading: ReadingChoice = READ_ALL
+    is_watched: bool = False
 
 
 class StoredDocument(Value):
@@ -191,6 +193,7 @@ class FileJob(FileKey):
     uploaded_at: datetime
     transaction_id: str
     connection: str | None = None
+    is_watched: bool = False
 
 
 class JournalledFile(FileKey):

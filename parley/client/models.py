@@ -743,25 +743,6 @@ class Faithfulness(Model):
     ratings: Ratings
 
 
-class FileReplacement(Model):
-    """An earlier calendar or note of which a file is, or may be, a newer version."""
-
-    newer: str
-    """The SHA-256 of the newer file: the reviewed one, unless that is an older export."""
-    earlier: str
-    """The SHA-256 of the earlier file."""
-    name: str
-    """Its name."""
-    state: Literal["asked", "replaced", "kept"]
-    """Both files count unless it is `replaced`."""
-    description: str
-    """A sentence that states it or asks about it."""
-    reason: str
-    """What shows or suggests that this is a newer version."""
-    removed: list[str]
-    """The appointments or statements that replacing it removes."""
-
-
 class FileSpeaker(Model):
     """One of the people whose words are in a file."""
 
@@ -802,7 +783,7 @@ class FileStatus(Model):
     needs_answer: bool = False
     """It is unclear which of its authors the person is."""
     warning: str | None = None
-    """Set if nothing was extracted, a question is open, or something was removed or not read."""
+    """Set if nothing was extracted, a question is open, or something was not read."""
 
 
 class FindingOut(Model):
@@ -2806,13 +2787,12 @@ class Understanding(Model):
 
 
 class UnreadSentence(Model):
-    """A sentence that restates a limit which was taken back, or a text on which the LLM failed. It is private.
+    """A text on which the LLM failed. It is private.
 
     Attributes:     id: Its journal ID.     quote: Its words.     source_file: The name of its file. None for a
     message.     span: The position of the quote in that file.     confidential: The person asked for secrecy,
     so an entry for it should be private.     failed: Set if the LLM has failed on this `one` text, or on `many`
-    for which it stands.     is_restated: It has a question of its own, which a confirmation of limits does not
-    answer.
+    for which it stands.
     """
 
     id: str
@@ -2821,7 +2801,6 @@ class UnreadSentence(Model):
     span: parley.records.Span | None = None
     confidential: bool = False
     failed: Literal["one", "many"] | None = None
-    is_restated: bool = False
 
 
 class UploadOut(Model):
@@ -2845,7 +2824,7 @@ class UploadReview(Model):
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
     unread: list[UnreadSentence]
-    """Passages that the LLM failed to read, or that restate a limit."""
+    """Passages that the LLM failed to read."""
     asks_for_limits: bool
     """Some text was not understood. Answer your question of kind `limits`."""
     notice: str
@@ -2854,7 +2833,8 @@ class UploadReview(Model):
     """Sentences about what `learned` does not list, such as busy times."""
     ended: list[ProfileEntryOut]
     """Entries that would hold without this upload."""
-    replacements: list[FileReplacement]
+    replaced: list[str]
+    """The earlier files and appointments that it has replaced."""
     failed: list[str]
     """The files that could not be read, and what to do."""
     skipped: list[str]

@@ -170,18 +170,10 @@ class Operations:
         """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
 
     @operation("PATCH", "/people/{uid}/documents/{sha256}")
-    def change_document(
-        self,
-        uid: str,
-        sha256: str,
-        *,
-        speakers: Sequence[str] | None = NOT_GIVEN,
-        replaces: Mapping[str, bool] = NOT_GIVEN,
-    ) -> None:
-        """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
+    def change_document(self, uid: str, sha256: str, *, speakers: Sequence[str]) -> None:
+        """Say which of a file's authors you are. You can change that.
 
-        Other files with the same speakers follow, and are read again: see the status of their uploads. A
-        replacement keeps the entries that you have confirmed, or that the newer file repeats.
+        Other files with the same speakers follow, and are read again: see the status of their uploads.
         """
 
     @operation("PATCH", "/people/{uid}/email")

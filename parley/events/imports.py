@@ -71,7 +71,8 @@ class DocumentImported(FileEvent, ProjectScoped):
         deferred: Its text was left to the queue instead.
         is_understood: It was read without an LLM, and nothing that the person may have written was left unread.
         connection: The `kind/name` of the connection that fetched it.
-        items: The IDs of a transcript's turns or a document's structured facts. Files that have the same one share it.
+        is_watched: It comes from a watched folder.
+        hides_limit: A sentence is left out that the person had forgotten, and that may state a vital limit.
     """
 
     kind: Literal["document_imported"] = "document_imported"
@@ -82,7 +83,8 @@ class DocumentImported(FileEvent, ProjectScoped):
     deferred: bool = False
     is_understood: bool = False
     connection: str | None = None
-    items: tuple[str, ...] = ()
+    is_watched: bool = False
+    hides_limit: bool = False
 
 
 class _TextImported(FileEvent, ProjectScoped):
@@ -279,29 +281,19 @@ class CalendarCovered(ProjectScoped):
 
 
 class FilesLinked(Event):
-    """The file `sha256` is, or may be, a newer version of the file `earlier`. A pair's latest link holds.
-
-    Attributes:
-        replaces: The person's answer. Without one, only what the newer file shows to be outdated is removed.
-    """
+    """The file `sha256` is a newer version of the file `earlier`: it has replaced it, or repeats its messages."""
 
     kind: Literal["files_linked"] = "files_linked"
     sha256: str
     earlier: str
-    replaces: bool | None = None
 
 
 class FilesRepeated(ProjectScoped):
-    """The uploaded file `sha256` holds all that these `files` of earlier uploads have brought. It may be one of them.
-
-    Attributes:
-        is_continuation: It adds only later messages to their conversations, and so is their newer version.
-    """
+    """The file `sha256` was uploaded again. Up to 0.4.0, `files` also named the exports that it repeated in full."""
 
     kind: Literal["files_repeated"] = "files_repeated"
     sha256: str
     files: tuple[str, ...] = Field(min_length=1)
-    is_continuation: bool = False
 
 
 ImportEvent = (

@@ -26,7 +26,7 @@ class PreferenceStated(ProjectScoped):
 
     Attributes:
         topic: The key of its value, by which an import finds what was said about the same thing.
-        revision: The imported item that states it. A new revision retracts the statement.
+        revision: The imported item that states it.
         choice: The choice whose reason states it. It is erased with that choice.
         post: The `WordsPosted` that state it. It is forgotten and erased with them.
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
@@ -260,16 +260,6 @@ class LimitsConfirmed(Event):
     sources: tuple[str, ...]
 
 
-class UnreadDismissed(Event):
-    """The person has entered unread sentences in the form, or says that they state no limit.
-
-    It has only their fingerprints, so it also covers their repetitions, and outlasts their erasure.
-    """
-
-    kind: Literal["unread_dismissed"] = "unread_dismissed"
-    fingerprints: tuple[str, ...]
-
-
 class ValuesWritten(Event):
     """An LLM wrote a new version of the person's values. Erasing any of their earlier data erases it.
 
@@ -395,7 +385,6 @@ TwinEvent = (
     | Confided
     | MessageUnread
     | LimitsConfirmed
-    | UnreadDismissed
     | EntriesLinked
     | LinkAnswered
     | SecrecyInherited

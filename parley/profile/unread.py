@@ -19,13 +19,11 @@ class Unread(BaseValue):
     Attributes:
         fingerprint: Recognises the sentence wherever it is repeated.
         failed: Set if reading has failed for this `one` text, or for `many` that share the fingerprint.
-        is_restated: It states a limit that the person had taken back. They are asked about this very sentence.
     """
 
     type: Literal["unread"] = "unread"
     fingerprint: str
     failed: Literal["one", "many"] | None = None
-    is_restated: bool = False
 
     @property
     @override
@@ -40,7 +38,7 @@ class Unread(BaseValue):
 
 
 class UnreadSentence(Value):
-    """A sentence that restates a limit which was taken back, or a text on which the LLM failed. It is private.
+    """A text on which the LLM failed. It is private.
 
     Attributes:
         id: Its journal ID.
@@ -49,7 +47,6 @@ class UnreadSentence(Value):
         span: The position of the quote in that file.
         confidential: The person asked for secrecy, so an entry for it should be private.
         failed: Set if the LLM has failed on this `one` text, or on `many` for which it stands.
-        is_restated: It has a question of its own, which a confirmation of limits does not answer.
     """
 
     id: str
@@ -58,7 +55,6 @@ class UnreadSentence(Value):
     span: Span | None = None
     confidential: bool = False
     failed: Literal["one", "many"] | None = None
-    is_restated: bool = False
 
 
 class UnreadSource(Value):

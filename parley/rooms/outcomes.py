@@ -67,7 +67,7 @@ class PendingCheck(Value):
 
 QuestionKind = Literal[
     "ballot", "opinion", "unknown", "private", "conflict", "seat", "attendance",
-    "speaker", "replacement", "release", "limits", "unread", "changes",
+    "speaker", "release", "limits", "changes",
 ]  # fmt: skip
 """A room's count asks the first four. `serving/api/questions.py` adds the others."""
 

@@ -254,7 +254,6 @@ class Twin:
         """
         editor = self.core.twin.editor
         run_blocking(editor.confirm_limits())
-        run_blocking(editor.dismiss_unread([sentence.id for sentence in self.profile.unread]))
         self.core.unread.clear()
 
     @property

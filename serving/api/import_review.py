@@ -3,29 +3,24 @@
 What its files have in common is said once.
 """
 
-import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass
-from typing import Literal
-from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from ingestion.replacements.files import ImportedFile
-from ingestion.replacements.store import FileHistory, ReplacementStore
-from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors
+from ingestion.replacements.files import group_by_file
+from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries
 from memory.journal.uploads import FileRecord, StoredUpload
-from parley.events.imports import ChunkImported, ItemImported
-from parley.events.twin import PreferenceStated
+from parley.events.imports import ChunkImported, FilesLinked, ItemImported
+from parley.events.twin import Retracted
 from parley.identity import PersonId, twin_address
 from parley.iterables import PlainTeam
-from parley.journal import StoredEvent, select_events
+from parley.journal import select_events
 from parley.profile.access import AccessNeed
-from parley.profile.calendars import Busy
 from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_view
 from parley.profile.description import join_phrases
@@ -36,23 +31,15 @@ from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
 
-_LISTED_TIMES = 3
 _MAX_NAMES = 3
 _MAX_HARD = 25
 _MAX_SOFT = 5
-_QUOTE_CHARS = 200
 _SAMPLE_CHARS = 200
-_DESCRIPTIONS = {
-    "asked": "{new} may replace the earlier {old}. Until you answer, both count.",
-    "replaced": "{new} replaced {part}the earlier {old}.",
-    "kept": "{new} and the earlier {old} both count.",
-}
 _READ_OFFLINE = (
     "Without an LLM, your twin reads only calendars, forms and plain statements, such as “I am allergic to peanuts”. "
     "Other text is only searched. Enter anything that must never be missed in the form for limits."
 )
 
-ReplacementState = Literal["asked", "replaced", "kept"]
 type _AuthoredFile = tuple[FileRecord, FileAuthorship]
 
 
@@ -71,18 +58,6 @@ class FileAuthorship(Schema):
     speakers: list[FileSpeaker] = Field(description="The uploader first, then by number of messages.")
     unattributed: int = Field(description="Passages without a recognised speaker. They are only searchable.")
     needs_answer: bool = Field(description="It is unclear which speakers the uploader is.")
-
-
-class FileReplacement(Schema):
-    """An earlier calendar or note of which a file is, or may be, a newer version."""
-
-    newer: str = Field(description="The SHA-256 of the newer file: the reviewed one, unless that is an older export.")
-    earlier: str = Field(description="The SHA-256 of the earlier file.")
-    name: str = Field(description="Its name.")
-    state: ReplacementState = Field(description="Both files count unless it is `replaced`.")
-    description: str = Field(description="A sentence that states it or asks about it.")
-    reason: str = Field(description="What shows or suggests that this is a newer version.")
-    removed: list[str] = Field(description="The appointments or statements that replacing it removes.")
 
 
 class ReviewedFile(Schema):
@@ -112,12 +87,12 @@ class UploadReview(Schema):
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
-    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
+    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read.")
     asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
     ended: list[ProfileEntryOut] = Field(description="Entries that would hold without this upload.")
-    replacements: list[FileReplacement]
+    replaced: list[str] = Field(description="The earlier files and appointments that it has replaced.")
     failed: list[str] = Field(description="The files that could not be read, and what to do.")
     skipped: list[str] = Field(description="What was not learned from, and why.")
 
@@ -146,9 +121,8 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
     twin = services.twin(upload.person)
     files = {file.sha256: file for file in upload.files if file.is_journaled and file.state != "failed"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
-    replacements = await list_replacements(services, person, files.keys())
-    replacing = {link.newer for link in replacements if link.state == "replaced" and link.removed}
-    others = [file for file in files.values() if is_all_read and file.sha256 not in replacing]
+    replaced = await describe_replaced(services, person, files.keys())
+    others = [file for file in files.values() if is_all_read and file.sha256 not in replaced]
 
     new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
@@ -171,146 +145,33 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],
-        replacements=replacements,
+        replaced=[line for lines in replaced.values() for line in lines],
         failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
         skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
     )
 
 
-async def open_replacements(services: Services, person: str) -> ReplacementStore:
-    """Return the store of a person's file replacements. Raises RequestError (404) if there is no such person."""
-    adapters = services.adapters
-    zone = ZoneInfo((await adapters.registry.get_person(person)).timezone)
-    return ReplacementStore(adapters.journal, person, zone, adapters.clock.now())
+async def describe_replaced(services: Services, person: str, files: Set[str]) -> dict[str, list[str]]:
+    """Say which earlier files each of a person's files has replaced, and which appointments went. Keys are hashes."""
+    history = FileQueries(services.adapters.journal.query_events, person)
+    links = [link for link in select_events(await history.read_links(files), FilesLinked) if link.sha256 in files]
+    stored = await history.read_files({link.earlier for link in links})
+    retractions = select_events(await history.read_rulings(stored), Retracted)
+    earlier_files = group_by_file(stored)
 
-
-async def list_replacements(services: Services, person: str, files: Set[str]) -> list[FileReplacement]:
-    """List what a person's files, given by SHA-256, replace or may replace, and what has replaced them."""
-    store = await open_replacements(services, person)
-    history, edits = await store.load(files)
-    found = await asyncio.to_thread(list, _describe_links(history, files, store.zone))
-
-    for (newer, earlier), events in edits.items():
-        is_replaced = any(str(stored.id) in history.hidden for stored in events)
-        state: ReplacementState = "replaced" if is_replaced else "kept"
-        for document in await services.adapters.documents.list_documents(person, earlier):
-            replacement = FileReplacement(
-                newer=newer,
-                earlier=earlier,
-                name=document.name,
-                state=state,
-                description=_DESCRIPTIONS[state].format(new="This import", old=document.name, part="part of "),
-                reason="It has other versions of the same messages or fields.",
-                removed=_describe_words(events, store.zone),
-            )
-            found.append(replacement)
-    return found
-
-
-def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) -> Iterator[FileReplacement]:
-    """Yield the replacements, made, declined or possible, in which a reviewed file is the newer or the outdated one.
-
-    `reviewed` has the SHA-256 hashes of the files under review.
-    """
-    for newer, earlier in history.answers:
-        new = history.files.get(newer)
-        old = history.files.get(earlier)
-        if not (new and old):
+    lines: defaultdict[str, list[str]] = defaultdict(list)
+    for link in links:
+        removed = {id for retraction in retractions if retraction.sha256 == link.sha256 for id in retraction.ids}
+        earlier = earlier_files.get(link.earlier)
+        if earlier is None:
             continue
-        is_whole = history.find_replacer(earlier) == newer
-        is_outdated = earlier in reviewed and (is_whole or old.came_after(new))
-        if not (newer in reviewed or is_outdated):
-            continue
-
-        name = new.name if newer in reviewed else f"{new.name} from another import"
-        for state, reason, ids in _list_states(history, newer, earlier):
-            yield FileReplacement(
-                newer=newer,
-                earlier=earlier,
-                name=old.name,
-                state=state,
-                description=_DESCRIPTIONS[state].format(new=name, old=old.name, part="" if is_whole else "part of "),
-                reason=reason,
-                removed=_describe_removed(new, old, ids, zone),
-            )
-
-
-def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tuple[ReplacementState, str, Set[str]]]:
-    """Yield whether one file replaces another, as (state, reason, journal IDs of what is or would be removed).
-
-    There may be two states: a calendar can be replaced in part, and asked about too.
-    """
-    answer = history.answers[newer, earlier]
-    comparison = history.compare(newer, earlier)
-    if removed := history.hidden.keys() & comparison.select_removed(answer):
-        yield "replaced", "You said that it is a newer version." if answer else comparison.evidence, removed
-
-    new = history.files[newer]
-    old = history.files[earlier]
-    staying = new.ids | history.find_survivors(new, [old])
-    removable = {id for id in comparison.replaceable - staying - history.gone if id not in history.hidden}
-    are_current = not (history.find_replacer(newer) or history.find_replacer(earlier))
-    if answer is False:
-        yield "kept", "You chose to keep both.", removable
-    elif answer is None and comparison.question and are_current:
-        yield "asked", comparison.question, removable - comparison.shown
-
-
-def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str], zone: ZoneInfo) -> list[str]:
-    """Describe the events of `earlier` with these journal `ids`, which replacing it with `newer` removes.
-
-    Each statement or text gets a line. Appointments with the same title share one, with any new time in `newer`.
-    """
-    successors = {appointment.revision.item: appointment.busy for appointment in newer.appointments.values()}
-    times: defaultdict[str, list[str]] = defaultdict(list)
-    removed = [appointment for id, appointment in earlier.appointments.items() if id in ids]
-    for old in sorted(removed, key=lambda appointment: appointment.busy.start):
-        new = successors.get(old.revision.item)
-        change = f" (now {new.title}, {_format_time(new, zone)})" if new else ""
-        times[old.busy.title].append(_format_time(old.busy, zone) + change)
-
-    lines = _describe_words([stored for id, stored in earlier.events.items() if id in ids], zone)
-    for title, listed in times.items():
-        more = f"; and {len(listed) - _LISTED_TIMES} more" if len(listed) > _LISTED_TIMES else ""
-        lines.append(f"{title}, {'; '.join(listed[:_LISTED_TIMES])}{more}")
+        if str(earlier.document.id) in removed:
+            lines[link.sha256].append(f"It replaced the earlier {earlier.name}.")
+        gone = [appointment.busy for id, appointment in earlier.appointments.items() if id in removed]
+        for busy in sorted(gone, key=lambda busy: busy.start):
+            day = f"{busy.start.day} {busy.start:%B %Y}"
+            lines[link.sha256].append(f"No longer in {earlier.name}: {busy.title}, {day}.")
     return lines
-
-
-def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
-    """Describe the statements and imported texts among the events, one line each, with hard limits first."""
-    stated = select_events(events, PreferenceStated)
-    statements = [event.statement for event in stated if not event.statement.is_unread]
-    statements.sort(key=lambda statement: not statement.value.is_hard)
-
-    lines: list[str] = []
-    for statement in statements:
-        words = statement.scope.qualify(statement.value.describe(zone.key))
-        if statement.is_ending:
-            lines.append(f"No longer: {words}")
-        else:
-            lines.append(f"{words} (a hard limit)" if statement.value.is_hard else words)
-    return lines + [f'The wording "{event.text[:_QUOTE_CHARS]}"' for event in select_events(events, ItemImported)]
-
-
-def _format_time(busy: Busy, zone: ZoneInfo) -> str:
-    """Format an appointment's date and, unless it lasts all day, its hours in this time zone."""
-    if busy.all_day:
-        return f"{busy.start.day} {busy.start:%B %Y}"
-    start = busy.start.astimezone(zone)
-    end = busy.end.astimezone(zone)
-    return f"{start.day} {start:%B %Y, %H:%M}-{end:%H:%M}"
-
-
-def warn_of_replacements(sha256: str, replacements: Iterable[FileReplacement]) -> Iterator[str]:
-    """Yield a warning for each removal and each open question that concerns the file with this hash."""
-    for replacement in replacements:
-        if sha256 not in (replacement.newer, replacement.earlier):
-            continue
-        if replacement.state == "asked":
-            yield f"{replacement.description} Answer in the review."
-        elif replacement.state == "replaced":
-            removed = _list_briefly([f"“{line}”" for line in replacement.removed], "entries") or "its text"
-            yield f"{replacement.description} Removed: {removed}. You can restore that in the review."
 
 
 def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[str]) -> Iterator[tuple[str, str]]:

@@ -10,14 +10,14 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from textwrap import shorten
 from typing import get_args
 
-from actors.profile.unread_questions import CONFIRM, DISMISS, TRY_AGAIN
+from actors.profile.unread_questions import CONFIRM, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
 from parley.errors import RequestError, VoteError
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
-from serving.api.import_review import describe_authorship, group_speakers, list_replacements
+from serving.api.import_review import describe_authorship, group_speakers
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, remove_participant
 from serving.api.profile_view import list_twin_questions, load_evidence
@@ -37,7 +37,6 @@ from serving.services import Services
 log = logging.getLogger(__name__)
 
 _TWIN = "twin"
-_YES_OR_NO = ("yes", "no")
 _NOBODY = "none of them"
 _NOT_MINE = "None of it is mine"
 _RECENT_UPLOADS = 10
@@ -88,9 +87,6 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
             await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))
         case ["twin", "changes", _]:
             await services.twin(uid).call(ProfileEditor.answer_changes, body.question, body.answer)
-        case ["twin", "unread", *id]:
-            _require_answer(body, (DISMISS,))
-            await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
             await ask_to_reopen(services, access, room, uid)
         case [room, id] if id not in get_args(QuestionKind):
@@ -182,34 +178,24 @@ def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> It
 
 
 async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Question]:
-    """Yield the questions on recent uploads: which speaker the person is, and whether a file replaces another."""
-
-    def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
-        """Build a question about the person's files. `key` tells it from others of its kind."""
-        return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
-
+    """Yield the questions on recent uploads: which speaker the person is."""
     doubtful = await services.adapters.documents.list_doubtful_files(person, _RECENT_UPLOADS)
     files = {record.sha256: record for record in doubtful}
-    if not files:
-        return
-
-    unclear = [
-        (record, await describe_authorship(services, person, record.sha256))
-        for record in files.values()
-        if record.needs_answer
-    ]
+    unclear = [(record, await describe_authorship(services, person, record.sha256)) for record in files.values()]
     for group in group_speakers(unclear):
         file = group.files[0]
         if group.needs_answer:
             nobody = _NOT_MINE if ALL_MINE in file.speakers else _NOBODY
             known = {speaker.name for speaker in group.speakers if speaker.is_person}
             names = [name for name in file.speakers if name not in known]
-            yield ask("speaker", file.sha256, file.name, group.description, *names, nobody)
-
-    for replacement in await list_replacements(services, person, files.keys()):
-        if replacement.state == "asked":
-            text = f"{replacement.description} Does it replace it?"
-            yield ask("replacement", f"{replacement.newer}:{replacement.earlier}", replacement.name, text, *_YES_OR_NO)
+            yield Question(
+                id=f"{_TWIN}:speaker:{file.sha256}",
+                person=person,
+                kind="speaker",
+                title=file.name,
+                text=group.description,
+                answers=(*names, nobody),
+            )
 
 
 async def _find_question(id: str, person: str, services: Services, access: Access) -> Question:
@@ -251,8 +237,5 @@ async def _carry_out(question: Question, answer: str, services: Services, access
             speakers = await services.adapters.documents.find_speakers(person, file) or FileAuthors()
             names = (speakers.own_names | {answer}) - {_NOBODY, _NOT_MINE}
             await change_document(services, access, person, file, DocumentChangeIn(speakers=sorted(names)))
-        case [_, "replacement", newer, earlier], _:
-            change = DocumentChangeIn(replaces={earlier: answer == "yes"})
-            await change_document(services, access, person, newer, change)
         case _:
             raise AssertionError(f"nothing answers a {question.kind} question")

@@ -1,4 +1,4 @@
-"""Uploads: store, follow, review and erase them, and say who wrote a file or which one it replaces."""
+"""Uploads: store, follow, review and erase them, and say who wrote a file."""
 
 import asyncio
 from collections.abc import AsyncGenerator, Mapping, Sequence
@@ -20,13 +20,7 @@ from parley.people import Person
 from parley.profile.extraction import Author
 from parley.profile.sources import identify_source
 from serving.api.import_estimates import Estimator, ImportProgress, ReadingEstimate
-from serving.api.import_review import (
-    UploadReview,
-    build_review,
-    list_replacements,
-    open_replacements,
-    warn_of_replacements,
-)
+from serving.api.import_review import UploadReview, build_review
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.releases import explain_unreleased, release_new_upload
@@ -44,23 +38,14 @@ _MAX_QUOTE_BYTES = 100_000
 type NamedFile = tuple[str, BinaryIO]
 _Reading = Literal["running", "paused", "stopped"]
 _BytePosition = Annotated[int, Field(ge=0, lt=2**31)]
-_Sha256 = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 _WithReview = Annotated[bool, Field(description="Add the `review`, which takes longer.")]
 
 
 class DocumentChangeIn(Schema):
-    """What a person says about one of their files. Omitted fields are unchanged."""
+    """What a person says about one of their files."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"speakers": ["Ana S."]}]})
-    speakers: list[str] | None = Field(
-        None, max_length=20, description="Which of its authors you are. Empty if you are none of them."
-    )
-    replaces: dict[_Sha256, bool] = Field(
-        {},
-        max_length=20,
-        description="By the SHA-256 of an earlier calendar or note: whether this file replaces it. "
-        "False keeps both, and restores what was removed.",
-    )
+    speakers: list[str] = Field(max_length=20, description="Which of its authors you are. Empty if you are none.")
 
 
 class UploadOut(Schema):
@@ -97,7 +82,7 @@ class FileStatus(Schema):
     left_out: list[str] = Field([], description="Parts that were skipped, with reasons.")
     needs_answer: bool = Field(default=False, description="It is unclear which of its authors the person is.")
     warning: str | None = Field(
-        None, description="Set if nothing was extracted, a question is open, or something was removed or not read."
+        None, description="Set if nothing was extracted, a question is open, or something was not read."
     )
 
 
@@ -245,15 +230,6 @@ async def get_upload(services: Services, access: Access, id: str, review: _WithR
     status = await _present_upload(services, stored)
     if review:
         status.review = await build_review(services, stored, is_all_read=status.reading is None)
-
-    if status.done:
-        if status.review:
-            replacements = status.review.replacements
-        else:
-            replacements = await list_replacements(services, stored.person, {file.sha256 for file in stored.files})
-        for file, shown in zip(stored.files, status.files, strict=True):
-            warnings = [*file.list_warnings(), *warn_of_replacements(file.sha256, replacements)]
-            shown.warning = " ".join(warnings) or None
     return status
 
 
@@ -324,28 +300,12 @@ async def change_reading(services: Services, access: Access, id: str, body: Read
 @route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])
 @operation(is_self("uid"))
 async def change_document(services: Services, access: Access, uid: Uid, sha256: str, body: DocumentChangeIn) -> None:
-    """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
+    """Say which of a file's authors you are. You can change that.
 
     Other files with the same speakers follow, and are read again: see the status of their uploads.
-    A replacement keeps the entries that you have confirmed, or that the newer file repeats.
     """
-    if body.speakers is not None:
-        await access.spend("uploads")
-        await _set_speakers(services, uid, sha256, body.speakers)
-    for earlier, replaces in body.replaces.items():
-        store = await open_replacements(services, uid)
-        await store.answer(sha256, earlier, new_transaction(), replaces=replaces)
-        if not replaces:
-            await TextQueue(services.adapters.postgres, uid).move("replaced", "waiting")
-
-
-async def _set_speakers(services: Services, uid: str, sha256: str, names: list[str]) -> None:
-    """Store which of a file's authors the person is, and have their files attributed again.
-
-    Raises:
-        RequestError: The file is unknown (404), it has no such author (422), or it was partly erased or the name is
-            another member's (409).
-    """
+    await access.spend("uploads")
+    names = body.speakers
     documents = services.adapters.documents
     speakers = await documents.find_speakers(uid, sha256)
     if speakers is None:

@@ -293,7 +293,6 @@ def _format_row(file: models.FileStatus) -> list[str]:
 def _describe_review(review: models.UploadReview) -> Iterator[str]:
     """Yield the lines to print of an upload's review: each section that is not empty, indented under its title."""
     speakers = [group.description for group in review.authorship if not group.needs_answer]
-    replaced = [_describe_replacement(change) for change in review.replacements if change.state == "replaced"]
     sections = {
         "Whose words were read": _truncate(speakers),
         "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
@@ -301,7 +300,7 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
         "What your twin could say": _describe_release(review.release),
         "What may be missing": _describe_unread(review),
         "No longer holds": _truncate([_quote(entry) for entry in review.ended]),
-        "Replaced": _truncate(replaced),
+        "Replaced": _truncate(review.replaced),
         "Skipped": _truncate(review.skipped),
         "Failed": _truncate(review.failed),
         "Questions": _truncate(list(_describe_questions(review)), _MAX_QUESTIONS),
@@ -343,20 +342,10 @@ def _describe_unread(review: models.UploadReview) -> list[str]:
 
 
 def _describe_questions(review: models.UploadReview) -> Iterator[str]:
-    """Yield a paragraph for each open question: which speaker is the person, and which file replaces another."""
+    """Yield a paragraph for each open question: which speaker is the person."""
     for group in review.authorship:
         if group.needs_answer:
             yield "\n  ".join([group.description, *_truncate(_list_speakers(group))])
-    for replacement in review.replacements:
-        if replacement.state == "asked":
-            yield _describe_replacement(replacement)
-
-
-def _describe_replacement(replacement: models.FileReplacement) -> str:
-    """Say which file replaces which, why, and what that removes."""
-    label = "Removed" if replacement.state == "replaced" else "Would be removed"
-    removed = _truncate([f"{label}: {entry}" for entry in replacement.removed])
-    return "\n  ".join([replacement.description, replacement.reason, *removed])
 
 
 def _list_speakers(group: models.SpeakerGroup) -> list[str]:
@@ -387,7 +376,7 @@ def _fetch_review(client: Client, upload: str) -> models.UploadReview:
 
 
 def _ask_questions(client: Client, upload: str) -> None:
-    """Ask on the terminal which speaker the person is and which files replace others, and send the answers."""
+    """Ask on the terminal which speaker the person is, and send the answers."""
     review = _fetch_review(client, upload)
     while groups := [group for group in review.authorship if group.needs_answer]:
         names = _ask_for_names(groups[0])
@@ -395,15 +384,6 @@ def _ask_questions(client: Client, upload: str) -> None:
             break
         client.change_document(review.person, groups[0].files[0].sha256, speakers=names)
         review = _fetch_review(client, upload)  # One answer can settle other files too.
-
-    while undecided := [change for change in review.replacements if change.state == "asked"]:
-        asked = undecided[0]
-        report(False, None, _describe_replacement(asked))
-        answer = prompt("Replace it? (y, n, or Enter to answer later)", default="", show_default=False).strip().lower()
-        if answer not in ("y", "yes", "n", "no"):
-            break
-        client.change_document(review.person, asked.newer, replaces={asked.earlier: answer.startswith("y")})
-        review = _fetch_review(client, upload)
 
 
 def _ask_for_names(group: models.SpeakerGroup) -> list[str] | None:

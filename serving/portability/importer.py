@@ -50,7 +50,13 @@ from parley.journal import StoredEvent, select
 from parley.profile.sources import identify_source
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import convert_stored_event, drop_removed_fields, find_text_state, rename_tags
+from serving.portability.older_exports import (
+    convert_stored_event,
+    drop_file_questions,
+    drop_removed_fields,
+    find_text_state,
+    rename_tags,
+)
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -236,8 +242,9 @@ class ExportImporter:
                 stored = from_json(line if self.manifest.format == FORMAT else rename_tags(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
+                stored["event"] = drop_file_questions(stored["event"])
                 if self.manifest.format == FORMAT:
-                    yield StoredEvent.model_validate_json(drop_removed_fields(line))
+                    yield StoredEvent.model_validate_json(drop_removed_fields(to_json(stored)))
                 elif converted := convert_stored_event(stored):
                     yield converted
 

@@ -18,10 +18,25 @@ from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]
 
+_FILE_FIELDS = {
+    "document_imported": "items",
+    "files_linked": "replaces",
+    "files_repeated": "is_continuation",
+}
+
 
 def drop_removed_fields(line: bytes) -> bytes:
     """Remove from a line of JSON what the ratings in recommendations had up to 0.4.0."""
     return re.sub(rb',"has_stated_part":(?:true|false)', b"", line)
+
+
+def drop_file_questions(event: Payload) -> Payload:
+    """Return an event of up to 0.4.0 without what served the questions about newer files, as migration 0023 does."""
+    if event["kind"] == "unread_dismissed":
+        return {"kind": "limits_confirmed", "sources": []}
+    if event["kind"] == "preference_stated":
+        event["statement"]["value"].pop("is_restated", None)
+    return {name: value for name, value in event.items() if name != _FILE_FIELDS.get(event["kind"])}
 
 
 def rename_tags(line: bytes) -> bytes:

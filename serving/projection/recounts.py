@@ -42,7 +42,6 @@ from parley.events.twin import (
     PreferenceStated,
     Retracted,
     TimeBooked,
-    UnreadDismissed,
     ValueRejected,
     ValueStated,
 )
@@ -85,7 +84,6 @@ _AFFECTS_ROOMS = (
     | ConsentChanged
     | MessageUnread
     | LimitsConfirmed
-    | UnreadDismissed
 )
 
 
@@ -255,7 +253,7 @@ class RecountScheduler:
                     await self._review(room, person, relevant, learned[-1])
             await self.conflicts.follow_twin(person, relevant, informed)
 
-        if any(isinstance(event, LimitsConfirmed | UnreadDismissed) for event in relevant):
+        if any(isinstance(event, LimitsConfirmed) for event in relevant):
             current = await query_rooms(self.journal, "current_rooms", person=person, now=self.clock.now(), limit=None)
             for listed in reversed(current):
                 if listed.summary.provisional:

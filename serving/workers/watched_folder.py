@@ -119,7 +119,7 @@ class FolderWatcher:
         transaction = TransactionId(derive_id("watched", uid, name, content).hex)
         await self._adapters.llm.refresh()
         reading = ASK_IF_LARGE if self._adapters.llm.name else READ_ALL
-        await self._queue(name, NewUpload(uid, None, files, transaction, skipped, reading=reading))
+        await self._queue(name, NewUpload(uid, None, files, transaction, skipped, reading=reading, is_watched=True))
         return True
 
     async def _queue(self, name: str, upload: NewUpload) -> None:

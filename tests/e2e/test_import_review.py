@@ -82,7 +82,7 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     [group] = review.authorship
     assert "Read as your words: 2 passages by Skipper." in group.description
     assert not group.needs_answer
-    assert review.replacements == []
+    assert review.replaced == []
     assert client.list_preferences(uid) == ["like sailing"]
     shell(output.partition("To undo: ")[2].splitlines()[0])
     assert client.list_preferences(uid) == []

@@ -56,15 +56,12 @@ def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -
     assert client.api.answer_question(ana, question=shown.id, answer=shown.answers[0]).id
 
 
-def test_an_import_asks_who_you_are_what_it_replaces_and_what_it_could_not_read(client: ApiClient) -> None:
+def test_an_import_asks_who_you_are_and_what_it_could_not_read(client: ApiClient) -> None:
     person = client.create_person("asked-by-files")
     lines = ["01/05/2026, 10:00 - Kit: I love jazz.", "01/05/2026, 10:01 - Lou: I love opera."]
     client.upload(person, {"chat.txt": "\n".join(lines * 3)})
     answer(client, person, "speaker", "Kit")
     wait_for(lambda: "jazz" in str(client.profile(person)["entries"]), "the file is read again")
-    client.upload(person, {"notes.md": "I love sushi. I like tea."})
-    client.upload(person, {"notes.md": "I love ramen."})
-    answer(client, person, "replacement", "yes")
     client.ask(person, "The EpiPen comes out whenever my allergy meets those little seeds.")
     answer(client, person, "limits", "that is all")
 

@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
-from actors.profile.corrections import plan_correction, plan_dismissal
+from actors.profile.corrections import plan_correction
 from actors.profile.forms import Form
 from actors.twin import Twin
 from ingestion.connectors.calendars import build_snapshot
@@ -245,14 +245,24 @@ async def test_the_rest_of_a_sentence_stays(ana: Member, change: str, model: Rea
 
 
 @pytest.mark.parametrize("change", ["not_me", "not_any_more"])
-async def test_an_allergy_in_other_words_is_added_or_asked_about(ana: Member, change: str) -> None:
+async def test_an_allergy_in_a_new_sentence_counts_again_but_is_not_heard(ana: Member, change: str) -> None:
     await ana.upload("note", NUTS)
     await ana.change("peanut", change)
     await ana.upload("note", NUTS, CHESS)
-    assert not (await ana.twin.memory.profile()).unread
-    await ana.upload("note", longer := "I am allergic to peanuts, sesame and kiwi.")
-    assert await ana.list_used() == ["Allergic to kiwi", "Allergic to sesame", "Loves chess"]
-    assert [unread.quote for unread in (await ana.twin.memory.profile()).unread] == [longer]
+    assert await ana.list_used() == ["Loves chess"]
+    await ana.upload("note", "I am allergic to peanuts and kiwi.", CHESS)
+    assert await ana.list_used() == ["Allergic to kiwi", "Allergic to peanut", "Loves chess"]
+    assert (await ana.find("peanut")).audience == "self"
+
+
+@pytest.mark.parametrize("change", REMOVALS)
+async def test_a_removed_allergy_stays_out_but_asks_for_limits_unless_it_was_disowned(ana: Member, change: str) -> None:
+    await ana.upload("note", NUTS, SAILING)
+    await ana.change("peanut", change)
+    await ana.twin.editor.confirm_limits()
+    await ana.upload("dated", CHESS, NUTS, SAILING, model=Reader())
+    assert await ana.list_used() == REST
+    assert (await ana.twin.memory.profile()).has_unread == (change != "not_me")
 
 
 async def test_an_undo_lifts_the_correction(ana: Member) -> None:
@@ -290,70 +300,6 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
     await ana.twin.memory.commit(events, new_transaction())
     assert await ana.list_used() == []
     assert len((await ana.twin.memory.profile()).entries) == 2
-
-
-@pytest.mark.parametrize("model", [None, Reader()])
-@pytest.mark.parametrize("change", [change for change in CHANGES if change != "erase"])
-async def test_a_new_diary_entry_says_it_anew(ana: Member, change: str, model: Reader | None) -> None:
-    diary = [f"## {ana.wait():%Y-%m-%d}", DIET]
-    await ana.upload("note", *diary)
-    await ana.change("vegetarian", change)
-    for words, expected in [(CHESS, REST[:1]), (DIET, [REST[0], "Vegetarian"]), (SAILING, [*REST, "Vegetarian"])]:
-        diary += [f"## {ana.wait():%Y-%m-%d}", words]
-        await ana.upload("note", *diary, model=model)
-        assert await ana.list_used() == expected
-        assert not (await ana.twin.memory.profile()).unread
-
-
-@pytest.mark.parametrize("has_llm", [False, True])
-@pytest.mark.parametrize("words", [NUTS, "Allergies:\n- peanuts"])
-@pytest.mark.parametrize("change", ["not_me", "not_any_more", "do_not_use"])
-async def test_an_allergy_with_a_later_date_is_asked_about(ana: Member, change: str, words: str, has_llm: bool) -> None:
-    await ana.upload("note", words)
-    await ana.change("peanut", change)
-    await ana.upload("dated", CHESS, words, model=Reader(claim("allergy", "peanuts", "peanut")) if has_llm else None)
-    assert await ana.list_used() == ["Loves chess"]
-    [question] = (await ana.twin.memory.profile()).unread
-    assert "peanut" in question.quote
-
-
-@pytest.mark.parametrize(
-    ("change", "form", "words", "has_llm"),
-    [
-        ("erase", "dated", NUTS, False),
-        ("erase", "page", "Two peanuts put me in hospital.", True),
-        ("erase", "note", "Allergies:\n- peanuts", True),
-        ("forget", "note", NUTS, False),
-        ("forget", "note", NUTS, True),
-    ],
-)
-async def test_a_removed_allergy_brings_one_question_without_its_words(
-    ana: Member, change: str, form: str, words: str, has_llm: bool
-) -> None:
-    model = Reader(claim("allergy", "peanuts", "peanut")) if has_llm else None
-    await ana.upload("note", words, SAILING, model=model)
-    await ana.change("peanut", change)
-    await ana.upload(form, CHESS, words, model=model)
-
-    profile = await ana.twin.memory.profile()
-    [question] = profile.unread
-    assert question.is_restated
-    assert "peanut" not in profile.model_dump_json()
-
-    await ana.twin.memory.commit(
-        plan_dismissal(ana.twin.memory.fold, [question.id], "no", ana.wait()), new_transaction()
-    )
-    await ana.upload(form, CHESS, SAILING, words, model=model)
-    assert not (await ana.twin.memory.profile()).unread
-    assert await ana.list_used() == REST
-
-
-@pytest.mark.parametrize("change", ["erase", "forget"])
-async def test_a_removed_taste_brings_no_question(ana: Member, change: str) -> None:
-    await ana.upload("note", NUTS, SAILING)
-    await ana.change("sailing", change)
-    await ana.upload("dated", NUTS, SAILING, CHESS)
-    assert not (await ana.twin.memory.profile()).unread
 
 
 @pytest.mark.parametrize("change", REMOVALS)

@@ -80,20 +80,6 @@ async def test_reimported_messages_are_not_duplicated(harness: TwinHarness) -> N
     assert after[0] == sorted([*before[0], "Likes tea"])
 
 
-async def test_edit_supersedes_profile_memories_and_graph(harness: TwinHarness) -> None:
-    uid = await harness.person("quentin")
-    await harness.upload(uid, "one.json", telegram(message(1, "Quentin", "I love sushi.")))
-    assert (await load_knowledge(harness, uid))[0] == ["Loves sushi"]
-    edited = telegram(message(1, "Quentin", "I love ramen.", edited=1777716000))
-    await harness.upload(uid, "two.json", edited)
-    texts = (["Loves ramen"], ["I love ramen.", "I love ramen."], ["Quentin likes ramen"])
-    assert await load_knowledge(harness, uid) == texts
-    await harness.upload(uid, "one again.json", telegram(message(1, "Quentin", "I love sushi."), message(2, "B", "x")))
-    after = await load_knowledge(harness, uid)
-    assert (after[0], after[2]) == (texts[0], texts[2])
-    assert "I love sushi." not in after[1]
-
-
 def ics(*events: tuple[str, str, str]) -> bytes:
     """A calendar of (uid, start, end) on one June day."""
     lines = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//test//EN", "X-WR-CALNAME:Work"]

@@ -1,22 +1,26 @@
 """What a newer file removes from the real stores, and how that is undone."""
 
 import hashlib
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import pytest_asyncio
 
-from actors.chat.project_context import SharedContext, search_shared_documents
-from parley.errors import RequestError
+from actors.chat.project_context import search_shared_documents
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import FileKey, NewFile, NewUpload, ReadingChoice
+from parley.events.imports import ItemImported
 from parley.identity import new_transaction
-from serving.api.import_review import list_replacements, open_replacements
+from serving.api.import_review import describe_replaced
 from serving.erasure.receipts import ErasureTarget
+from serving.ingestion_composition import build_ingestion_stores
 from tests.integration import imports
 from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
-from tests.unit.ingestion.calendar_versions import AUDIT, BOARD, CLASS, DINNER, fetch, meet, stamped
+from tests.unit.ingestion.calendar_versions import AUDIT, BOARD, CLASS, DINNER, meet, stamped
 from tests.unit.parsers.builders import calendar
 
 ONCE = "UID:a:b\nSUMMARY:lunch\nDTSTART:20260610T120000Z\nDTEND:20260610T130000Z"
@@ -76,15 +80,23 @@ class Uploader:
         self.uid = uid
         self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
-    async def review(self, data: bytes) -> list[tuple[str, list[str]]]:
-        return [
-            (replacement.state, replacement.removed)
-            for replacement in await list_replacements(self.services, self.uid, {digest(data)})
-        ]
+    async def review(self, data: bytes) -> list[str]:
+        return (await describe_replaced(self.services, self.uid, {digest(data)}))[digest(data)]
 
-    async def answer(self, newer: bytes, earlier: bytes, *, replaces: bool) -> None:
-        store = await open_replacements(self.services, self.uid)
-        await store.answer(digest(newer), digest(earlier), new_transaction(), replaces=replaces)
+    async def upload(self, name: str, data: bytes, project: str | None = None, **origin: Any) -> str:
+        file = NewFile(name=name, media_type="text/plain", data=data, own=name.startswith("https:") or None)
+        adapters = self.harness.adapters
+        upload = await adapters.documents.create_upload(
+            NewUpload(self.uid, project, [file], new_transaction(), **origin)
+        )
+        stores = build_ingestion_stores(adapters, has_llm="reading" in origin)
+        outcome = await IngestionPipeline(stores).import_file(FileKey(upload=upload, place=0))
+        assert not outcome.again, outcome.reason
+        await imports.drain(self.harness, self.uid, None)
+        return upload
+
+    async def list_entries(self) -> list[str]:
+        return sorted(set((await self.load_knowledge())[0]))
 
     async def delete(self, data: bytes) -> None:
         async def find(connection: Any) -> str:
@@ -112,139 +124,129 @@ async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None
     await harness.upload("gil", "work.ics", old)
     before = await gil.load_knowledge(), await busy(harness, "gil")
     await harness.upload("gil", "work.ics", new)
-    removed = [
-        "Audit, 10 June 2026, 10:00-11:00",
-        "Board, 11 June 2026, 10:00-11:00 (now Board, 15 June 2026, 10:00-11:00)",
+    assert await gil.review(new) == [
+        "It replaced the earlier work.ics.",
+        "No longer in work.ics: Audit, 10 June 2026.",
+        "No longer in work.ics: Board, 11 June 2026.",
     ]
-    assert await gil.review(new) == [("replaced", removed)]
     assert "Audit" in str(before[0])
     assert "Audit" not in str(await gil.load_knowledge())
     assert len((await harness.twins["gil"].memory.profile()).calendars) == 1
-
-    await gil.answer(new, old, replaces=False)
-    assert await gil.review(new) == [("kept", removed)]
-    assert await busy(harness, "gil") == [*before[1], "15 Board"]
-    assert "Audit" in str(await gil.load_knowledge())
-
-    await gil.answer(new, old, replaces=True)
     assert await busy(harness, "gil") == ["12 Class", "13 Dinner", "15 Board"]
     await gil.delete(new)
     assert (await gil.load_knowledge(), await busy(harness, "gil")) == before
 
 
-async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: TwinHarness) -> None:
+async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) -> None:
     ida = Uploader(harness, await harness.person("ida"))
     twin = await harness.activate("ida")
     await harness.project("shed", "ida")
-    old = b"I love sushi.\n\nI love jazz.\n\nI love chess.\n"
-    new = b"I love jazz.\n\nI love tea.\n"
-    last = b"I love tea.\n"
-    await harness.upload("ida", "notes.md", old, project="shed")
+    old = b"I love sushi.\n\nI love jazz.\n\nI love chess.\n\nI am allergic to kiwi.\n"
+    new = b"I love jazz.\n\nI love chess.\n\nI love tea.\n"
+    await ida.upload("notes.md", old, "shed")
     entries = {entry.quote: entry.id for entry in (await twin.memory.profile()).current}
-    await twin.editor.correct(entries["I love chess."], "confirm", new_transaction())
     await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
-    await harness.upload("ida", "notes (1).md", new, project="shed")
-    shared = SharedContext("ida", harness.build_dependencies())
+    await ida.upload("notes.md", new, "shed")
 
-    async def find_sushi() -> list[bool]:
-        passages = await search_shared_documents(harness.adapters.journal, "shed", "sushi", 9)
-        return [
-            "sushi" in str(knowledge)
-            for knowledge in (*await ida.load_knowledge(), passages, await shared.search("shed", "sushi", 9))
-        ]
+    assert await ida.review(new) == ["It replaced the earlier notes.md."]
+    assert await ida.list_entries() == ["Allergic to kiwi", "Loves chess", "Loves jazz", "Loves tea"]
+    assert "changes" in [question.kind for question in await twin.editor.list_questions()]
+    assert all(entry.private for entry in (await twin.memory.profile()).entries if "jazz" in entry.quote)
+    shared = str(await search_shared_documents(harness.adapters.journal, "shed", "love", 9))
+    assert [word in shared for word in ("tea", "sushi", "jazz")] == [True, False, False]
 
-    assert await ida.review(new) == [("asked", ["Loves sushi"])]
-    for replaces in (False, True, False, True, True):
-        await ida.answer(new, old, replaces=replaces)
-        assert await find_sushi() == [not replaces] * 5
-    private = {entry.value.describe(): entry.private for entry in (await twin.memory.profile()).current}
-    assert private == {"Loves chess": False, "Loves jazz": True, "Loves tea": False}
-
-    await harness.upload("ida", "other.md", last)
-    await ida.answer(last, new, replaces=True)
-    assert (await ida.load_knowledge())[0] == ["Loves chess", "Loves tea"]
-    with pytest.raises(RequestError, match="another note"):
-        await ida.answer(last, last, replaces=True)
     await ida.delete(new)
-    assert (await ida.load_knowledge())[0] == ["Loves chess", "Loves jazz", "Loves sushi", "Loves tea"]
+    assert await ida.list_entries() == ["Allergic to kiwi", "Loves chess", "Loves jazz", "Loves sushi"]
 
 
-async def test_renamed_note_is_recognised_by_its_text(harness: TwinHarness) -> None:
-    kim = Uploader(harness, await harness.person("kim"))
-    await harness.activate("kim")
-    old = b"I love sushi.\n\nWe planted three rows of beans behind the shed.\n"
-    new = old.replace(b"sushi", b"tea")
-    other = b"I love tea.\n\nThe gate needs a new hinge before winter.\n"
-    for name, data in {"garden.md": old, "allotment.txt": new, "repairs.md": other}.items():
-        await harness.upload("kim", name, data)
-    assert (await kim.review(new), await kim.review(other)) == ([("asked", ["Loves sushi"])], [])
+@pytest.mark.parametrize(
+    ("uid", "origin", "left"),
+    [
+        ("kim", {}, ["Loves golf", "Loves sushi"]),
+        ("kit", {"is_watched": True}, ["Loves golf"]),
+        ("kay", {"connection": "website/blog"}, ["Loves golf"]),
+    ],
+)
+async def test_only_the_same_origin_replaces_another_text(
+    harness: TwinHarness, uid: str, origin: dict[str, Any], left: list[str]
+) -> None:
+    person = Uploader(harness, await harness.person(uid))
+    for data in (b"I love sushi.", b"I love golf."):
+        await person.upload("notes.md", data, **origin)
+    assert await person.list_entries() == left
 
 
-async def test_edited_message_is_reported_and_restored(harness: TwinHarness) -> None:
-    jo = Uploader(harness, await harness.person("jo"))
-    first, second, third = (
-        imports.telegram(imports.message(1, "Jo", f"I love {thing}.", edited=1777716000 + at))
-        for at, thing in enumerate(["sushi", "tea", "jazz"])
-    )
-    for data in (first, second, third):
-        await harness.upload("jo", "result.json", data)
-    assert await jo.review(second) == [("replaced", ["Loves sushi", 'The wording "I love sushi."'])]
-    await jo.answer(second, first, replaces=False)
-    assert (await jo.load_knowledge())[0] == ["Loves jazz", "Loves sushi"]
-    await jo.answer(second, first, replaces=True)
-    await jo.delete(second)
-    assert (await jo.load_knowledge())[0] == ["Loves jazz"]
-    await jo.delete(third)
-    assert await jo.load_knowledge() == (["Loves sushi"], ["I love sushi."] * 2, ["Jo likes sushi"])
-
-
-async def test_next_snapshot_leaves_a_restored_appointment(harness: TwinHarness) -> None:
+async def test_a_sentence_goes_from_every_earlier_version(harness: TwinHarness) -> None:
     lea = Uploader(harness, await harness.person("lea"))
-    first = fetch("work", AUDIT, BOARD)
-    second = fetch("work", BOARD)
-    for data in (first, second):
-        await harness.upload("lea", "work.ics", data)
-    await lea.answer(second, first, replaces=False)
-    for data in (fetch("work", CLASS), fetch("work", DINNER)):
-        await harness.upload("lea", "work.ics", data)
-    assert await busy(harness, "lea") == ["10 Audit", "13 Dinner"]
-    await lea.answer(second, first, replaces=True)
-    assert await busy(harness, "lea") == ["13 Dinner"]
+    for things in (["sushi", "tea"], ["sushi", "tea", "golf"], ["tea", "golf"]):
+        await lea.upload("notes.md", "".join(f"I love {thing}.\n\n" for thing in things).encode())
+    assert await lea.list_entries() == ["Loves golf", "Loves tea"]
 
 
-async def test_corrected_minutes_replace_the_turns_that_no_other_file_has(harness: TwinHarness) -> None:
+async def test_a_page_that_drops_an_allergy_does_not_end_it(harness: TwinHarness) -> None:
     mia = Uploader(harness, await harness.person("mia"))
-    await harness.activate("mia")
-    new = b"Mia: I love tea.\nBen: The gate needs a new hinge before winter.\nMia: Agreed.\nBen: Anything else?\n"
-    old = new + b"Mia: I love jazz.\nBen: Anything else?\nMia: I am vegan.\n"
-    other = b"Mia: I love jazz.\nBen: Then come to the concert.\nMia: When is it?\nBen: Soon.\n"
-    for data in (old, other, new):
-        await harness.upload("mia", "minutes.txt", data)
-    before = await mia.load_knowledge()
-    [(state, removed)] = await mia.review(new)
-    assert (state, await mia.review(other)) == ("asked", [])
-    assert removed[0].endswith("(a hard limit)")
-
-    await mia.answer(new, old, replaces=True)
-    after = await mia.load_knowledge()
-    assert after[0] == ["Loves jazz", "Loves tea"]
-    assert "vegan" not in str(after)
-    await mia.delete(new)
-    assert await mia.load_knowledge() == before
+    filler = "The boatyard is quiet in winter. " * 9
+    for words in ("<p>I love sushi.</p><p>I am allergic to kiwi.</p>", "<p>I love tea.</p>"):
+        page = f"<!doctype html><html><body><main>{words}<p>{filler}</p></main></body></html>"
+        await mia.upload("https://me.example/", page.encode(), connection="website/me")
+    assert await mia.list_entries() == ["Allergic to kiwi", "Loves tea"]
 
 
-async def test_structured_facts_are_replaced_and_restored(harness: TwinHarness) -> None:
-    noa = Uploader(harness, await harness.person("noa"))
-    await harness.activate("noa")
-    old = b"Title,Stars\nTides,1\nGolf,5\n"
-    new = b"Title,Stars\nTides,5\n"
-    for data in (old, new):
-        await harness.upload("noa", "ratings.csv", data)
-    for replaces in (True, False, True):
-        await noa.answer(new, old, replaces=replaces)
-        entries = str((await noa.load_knowledge())[0]).lower()
-        assert ("tides" in entries, "golf" in entries) == (True, not replaces)
-        assert {state for state, _ in await noa.review(new)} == {"replaced" if replaces else "kept"}
+async def test_an_export_only_adds_an_edited_message(harness: TwinHarness) -> None:
+    jo = Uploader(harness, await harness.person("jo"))
+    for thing, edited in [("sushi", None), ("sushi", 1777716000), ("tea", 1777716001)]:
+        await jo.upload("result.json", imports.telegram(imports.message(1, "Jo", f"I love {thing}.", edited)))
+    assert await list_texts(harness, "jo") == ["I love sushi.", "I love tea."]
+    assert await jo.list_entries() == ["Loves sushi", "Loves tea"]
+
+
+def write_chat(uid: str, texts: Sequence[str], *, hours: float = 0) -> bytes:
+    """Return a WhatsApp export in which the person writes every other message, and a minute has four."""
+    start = datetime(2026, 3, 14, 0, 7, tzinfo=UTC) + timedelta(hours=hours)
+    lines = []
+    for number, text in enumerate(texts):
+        at = start + timedelta(hours=11 * (number // 4))
+        lines.append(f"{at:%d/%m/%Y, %H:%M} - {'Ben' if number % 2 else uid.title()}: {text}\n")
+    return "".join(lines).encode()
+
+
+async def list_texts(harness: TwinHarness, uid: str) -> list[str]:
+    return [stored.event.text for stored in await imports.events(harness, uid, ItemImported)]
+
+
+CHAT = ["ok", "Lunch?", "ok", "Fine.", "I love tea.", "Since when?", "Yes", "Good."]
+
+
+@pytest.mark.parametrize(("uid", "hours"), [("noa", 0), ("ned", -1), ("nia", 5.5)])
+async def test_an_export_from_another_time_zone_adds_only_what_is_new(
+    harness: TwinHarness, uid: str, hours: float
+) -> None:
+    person = Uploader(harness, await harness.person(uid))
+    await person.upload("WhatsApp Chat with Ben.txt", write_chat(uid, CHAT))
+    await person.upload("WhatsApp Chat with Ben.txt", write_chat(uid, [*CHAT, "ok", "Bye."], hours=hours))
+    assert await list_texts(harness, uid) == [*CHAT, "ok", "Bye."]
+
+
+async def test_the_same_word_in_another_chat_is_another_message(harness: TwinHarness) -> None:
+    pam = Uploader(harness, await harness.person("pam"))
+    other = ["Hello.", "Any allergies?", "Yes", "Which?"]
+    await pam.upload("WhatsApp Chat with Ben.txt", write_chat("pam", CHAT))
+    await pam.upload("WhatsApp Chat with Cy.txt", write_chat("pam", other, hours=12))
+    assert await list_texts(harness, "pam") == CHAT + other
+
+
+async def test_a_newer_export_decides_on_what_an_older_left_unread(harness: TwinHarness) -> None:
+    ray = Uploader(harness, await harness.person("ray"))
+    name = "WhatsApp Chat with Ben.txt"
+    newer, newest = (write_chat("ray", [*CHAT, *more]) for more in (["Hello."], ["Hello.", "Hi.", "Bye."]))
+    await ray.upload(name, write_chat("ray", CHAT), reading=ReadingChoice(state="paused"))
+    await ray.upload(name, newer, reading=ReadingChoice(state="paused"))
+    await ray.delete(newer)
+    assert [source.file for source in (await harness.adapters.documents.check_imports("ray")).unread] == [name]
+    assert await ray.list_entries() == []
+
+    await ray.upload(name, newest, reading=ReadingChoice())
+    assert await ray.list_entries() == ["Loves tea"]
 
 
 async def test_corrections_outlast_the_first_of_two_identical_uploads(harness: TwinHarness) -> None:

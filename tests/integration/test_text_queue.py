@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from io import BytesIO
 from typing import Any
 from unittest.mock import AsyncMock, Mock
-from zoneinfo import ZoneInfo
 
 import pytest
 import pytest_asyncio
@@ -17,7 +16,6 @@ from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
-from ingestion.replacements.store import ReplacementStore
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import FileKey, FileRecord, NewUpload
@@ -419,16 +417,12 @@ async def test_a_small_old_upload_is_finished_before_a_large_one(ana: Writer, mo
     assert await ana.queue.has_waiting()
 
 
-@pytest.mark.parametrize("is_replaced", [False, True])
-async def test_an_edited_note_keeps_its_entries_without_the_earlier_upload(ana: Writer, is_replaced: bool) -> None:
+async def test_an_edited_note_keeps_its_entries_without_the_earlier_upload(ana: Writer) -> None:
     adapters = ana.harness.adapters
     first = await ana.upload("note", *FILLER, SUSHI)
     await ana.drain()
     second = await ana.upload("note", JAZZ, *FILLER, SUSHI)
-    earlier, newer = [(await ana.get_status(place)).sha256 for place in (first, second)]
-    if is_replaced:
-        store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
-        await store.answer(newer, earlier, new_transaction(), replaces=True)
+    newer = (await ana.get_status(second)).sha256
     await ana.drain()
     assert [SUSHI in prompt for prompt in ana.model.prompts] == [True, False]
 
@@ -528,11 +522,7 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
 
 
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
-    adapters = ana.harness.adapters
-    places = [await ana.upload("note", text) for text in (SUSHI, JAZZ)]
-    earlier, newer = [(await ana.get_status(place)).sha256 for place in places]
-    store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
-    await store.answer(newer, earlier, new_transaction(), replaces=True)
+    places = [await ana.upload("note", "It rained.", text) for text in (SUSHI, JAZZ)]
     await ana.drain()
     assert await ana.list_subjects() == ["bebop"]
     await ana.undo(places[1])

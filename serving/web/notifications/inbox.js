@@ -17,7 +17,7 @@ const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
 const REQUESTS = ["proposed", "invited", "ballot"];
 /** The kinds of question about files. An import can bring dozens and no group waits for them, so they come last. */
-const ABOUT_FILES = ["speaker", "replacement"];
+const ABOUT_FILES = ["speaker"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
 export const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });

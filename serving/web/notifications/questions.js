@@ -101,7 +101,7 @@ function renderAnswers(question, send, room) {
   const text = option ? withLocalTimes(question.text, [option], room) : question.text;
   const words = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
-  const addLimit = ["limits", "unread"].includes(question.kind) && h("a.button", { href: limitsForm }, "Add a limit");
+  const addLimit = question.kind === "limits" && h("a.button", { href: limitsForm }, "Add a limit");
   const toBallot = path`#/rooms/${question.room}`;
   const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark my ballot");
   return [

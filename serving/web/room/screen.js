@@ -189,7 +189,7 @@ function createPrivateParts(unfoldBallot) {
   const draw = (state, asked) => {
     /** @param {Api.Question} question */
     const render = (question) => renderQuestion(question, announceChange, state);
-    const others = asked.filter(({ kind }) => ["private", "unknown", "limits", "unread"].includes(kind));
+    const others = asked.filter(({ kind }) => ["private", "unknown", "limits"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
     redraw(parts.questions, [others, state.status, state.result?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));

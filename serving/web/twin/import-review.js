@@ -10,24 +10,16 @@ import { renderQuote } from "./evidence.js";
 
 /** @param {Session} me @param {Api.UploadReview} review @param {Api.ProjectSummary[]} projects @param {Action} reload */
 export function renderReview(me, review, projects, reload) {
-  const { authorship, learned, totals, ended, replacements, skipped, failed } = review;
+  const { authorship, learned, totals, ended, replaced, skipped, failed } = review;
   /** @param {Api.ProfileEntryOut} entry */
   const renderEntry = (entry) => {
     const until = entry.valid_until && h("small", ` until ${formatEnd(entry.valid_until)}`);
     return h("div", h("p", entry.description, until, " ", renderPrivacyTag(entry)), renderQuote(me, entry.evidence));
   };
-  const questions = [
-    ...authorship
-      .filter((group) => group.needs_answer)
-      .map((group) => h(".asked.stack", h("p", group.description), renderSpeakerForm(me, group, reload))),
-    ...replacements
-      .filter(({ state }) => state === "asked")
-      .map((replacement) => renderReplacement(me, replacement, reload)),
-  ];
+  const questions = authorship
+    .filter((group) => group.needs_answer)
+    .map((group) => h(".asked.stack", h("p", group.description), renderSpeakerForm(me, group, reload)));
   const speakers = authorship.filter((group) => !group.needs_answer).map((group) => renderSpeakers(me, group, reload));
-  const versions = replacements
-    .filter(({ state }) => state !== "asked")
-    .map((replacement) => renderReplacement(me, replacement, reload));
   return [
     renderPart("Please answer", questions, 2),
     (review.asks_for_limits || review.unread.length > 0) &&
@@ -37,7 +29,7 @@ export function renderReview(me, review, projects, reload) {
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
     renderPart("No longer holds", ended.map(renderEntry)),
-    renderPart("Earlier versions", versions),
+    renderPart("Earlier versions", renderLines(replaced)),
     renderPart("Skipped", renderLines(skipped)),
     renderPart("Failed", renderLines(failed, "error")),
   ];
@@ -100,31 +92,6 @@ function renderSpeakerForm(me, { files, speakers, needs_answer }, reload) {
     actions(
       submit,
       button(speakers.length > 1 ? "I am none of them" : "I did not write this", () => answer([])),
-    ),
-  );
-}
-
-/** @param {Session} me @param {Api.FileReplacement} replacement @param {Action} reload */
-function renderReplacement(me, { newer, earlier, state, description, reason, removed }, reload) {
-  /** @param {boolean} replaces */
-  const answer = (replaces) =>
-    patch("/people/{uid}/documents/{sha256}", {
-      uid: me.uid,
-      sha256: newer,
-      body: { replaces: { [earlier]: replaces } },
-    }).then(reload);
-  const isReplaced = state === "replaced";
-  return h(
-    ".part",
-    { class: state === "asked" && "asked" },
-    renderLines([description, reason]),
-    removed.length > 0 && [
-      h("small", isReplaced ? "Removed:" : "Replacing it would remove:"),
-      fold(renderLines(removed), 5),
-    ],
-    actions(
-      !isReplaced && button("Replace it", () => answer(true)),
-      state !== "kept" && button(isReplaced ? "Restore, and keep both" : "Keep both", () => answer(false)),
     ),
   );
 }

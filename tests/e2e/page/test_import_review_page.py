@@ -41,16 +41,11 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     assert client.list_preferences(uid) == []
 
 
-def test_a_person_replaces_a_note_and_restores_it(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_the_review_names_the_note_that_was_replaced(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("remy-review")
     client.upload(uid, {"me.md": "I love tea.\n\nI love jazz.\n"})
     client.upload(uid, {"me.md": "I love tea.\n\nI love chess.\n"})
     tab.open_as(uid, f"{server.url}/#/profile/sources")
-    expect(tab.page.get_by_role("group", name="Please answer")).to_contain_text("jazz")
+    expect(tab.page.get_by_role("group", name="Earlier versions")).to_contain_text("replaced the earlier me.md")
     tab.check_layout("import-replacement")
-    tab.press("Replace it")
-    tab.expect_text("Removed:")
     assert "like jazz" not in client.list_preferences(uid)
-    tab.press("Restore, and keep both", tab.item("me.md").first)
-    tab.expect_text("You chose to keep both.")
-    assert "like jazz" in client.list_preferences(uid)

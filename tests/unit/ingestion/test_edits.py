@@ -39,7 +39,7 @@ class Document:
         new = build_file_events(parsed, upload, lambda text: [(0, len(text))], deferred=True)
         self.sha256 = upload.sha256
         self.events = [event.to_stored(version=1, recorded_at=NOW, transaction_id="t") for event in new]
-        claims = ClaimHistory(ANA, (), NOW)
+        claims = ClaimHistory(ANA, ())
         texts = rebuild_texts(self.events, {str(stored.id) for stored in self.events}, claims)
 
         model = model or CarefulExtraction(claim("allergy", SESAME, "sesame"), claim("like", SAILING, "sailing"))

@@ -1,21 +1,24 @@
 """Retraction of cancelled and missing calendar events."""
 
+import asyncio
 import hashlib
 import re
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from datetime import UTC, timedelta
 from itertools import permutations
-from zoneinfo import ZoneInfo
+from typing import cast
 
 import pytest
 
 from actors.profile.fold import ProfileFold
 from ingestion.events.appointments import build_appointment_events
 from ingestion.events.normalise import build_document_events
-from ingestion.events.upload import UploadContext, build_event
+from ingestion.events.upload import UploadContext
+from ingestion.events.versions import collect_retracted_ids, get_file_hash
 from ingestion.parsers.registry import parse_file
-from ingestion.replacements.store import FileHistory
-from parley.events.imports import FilesLinked
+from ingestion.replacements.newer import Replacement
+from memory.journal.file_queries import FileQueries
+from parley.events.imports import AppointmentImported, DocumentImported
 from parley.events.twin import Retracted
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.extraction import Author
@@ -44,30 +47,31 @@ class Stream:
         self._append(
             build_document_events(document, upload, lambda text: [x.span() for x in re.finditer(r"\S+", text)])
         )
-        for link in self.history.find_links(sha256):
-            self._record(link)
-        retracted, restored = self.history.find_changes({sha256}, at)
-        if retracted or restored:
-            self._record(Retracted(sha256=sha256, ids=list(retracted), restores=list(restored)))
+        replacement = Replacement(cast(FileQueries, self), upload)
+        asyncio.run(replacement.compare_files(is_calendar=True))
+        self._append(replacement.events)
 
-    def _record(self, event: FilesLinked | Retracted) -> None:
-        self._append([build_event(ANA, str(len(self.stored)), NOW, event)])
+    async def list_calendars(self) -> set[str]:
+        hidden = collect_retracted_ids(self.stored)
+        return {file.event.sha256 for file in select(self.stored, DocumentImported) if str(file.id) not in hidden}
+
+    async def read_files(self, files: Set[str]) -> list[StoredEvent]:
+        of_files = [stored for stored in self.stored if get_file_hash(stored.event) in files]
+        return [*of_files, *select(self.stored, AppointmentImported)]
+
+    async def read_rulings(self, _: object) -> Sequence[StoredEvent]:
+        return select(self.stored, Retracted)
+
+    async def read_claims(self, **_: object) -> list[StoredEvent]:
+        return []
+
+    async def find_shared_copies(self, _: object) -> list[StoredEvent]:
+        return []
 
     def _append(self, events: Sequence[NewEvent]) -> None:
         for new in events:
             if all(stored.key != new.key for stored in self.stored):
                 self.stored.append(new.to_stored(version=len(self.stored) + 1, recorded_at=NOW, transaction_id="t"))
-
-    @property
-    def history(self) -> FileHistory:
-        history = FileHistory(set(), ZoneInfo(ANA.timezone))
-        history.add_rulings(self.stored)
-        history.add_files(self.stored)
-        return history
-
-    @property
-    def asks(self) -> bool:
-        return any(self.history.compare(*pair).question for pair in self.history.answers)
 
     @property
     def busy(self) -> list[str]:
@@ -180,33 +184,31 @@ CLIPPED = "Work\r\nX-CLIPSTART:20260611T000000Z\r\nX-CLIPEND:20260614T000000Z"
 
 
 @pytest.mark.parametrize(
-    ("newer", "days", "asks"),
+    ("newer", "days"),
     [
-        pytest.param(stamped(2, AUDIT, CLASS, DINNER), "10 12 13", False, id="deleted"),
-        pytest.param(stamped(2, meet("Audit", 15), BOARD, CLASS, DINNER), "11 12 13 15", False, id="moved"),
-        pytest.param(stamped(2, BOARD, CLASS, name=CLIPPED), "10 11 12", False, id="stated range"),
-        pytest.param(stamped(2, AUDIT, CLASS), "10 12 13", True, id="shorter period"),
-        pytest.param(stamped(2, BOARD, CLASS, DINNER), "10 11 12 13", True, id="later start"),
-        pytest.param(stamped(2, AUDIT, BOARD, WEEKLY), "04 10 11 11 12 13 18 25", True, id="series outlasts range"),
-        pytest.param(stamped(2, DINNER), "10 11 12 13", True, id="one event"),
-        pytest.param(export(), "10 11 12 13", True, id="empty"),
-        pytest.param(stamped(1, AUDIT, CLASS, DINNER), "10 11 12 13", True, id="equal stamps"),
-        pytest.param(export(meet("Audit", 15), CLASS, DINNER), "10 11 12 13 15", True, id="no stamps"),
-        pytest.param(stamped(2, AUDIT, meet("Yoga", 16)), "10 11 12 13 16", True, id="one in common"),
-        pytest.param(stamped(2, meet("Yoga", 16), AUDIT, name="Home"), "10 11 12 13 16", False, id="other calendar"),
-        pytest.param(
-            stamped(2, AUDIT, CLASS, DINNER).removesuffix(b"END:VCALENDAR\r\n"), "10 11 12 13", True, id="cut off"
-        ),
-        pytest.param(
-            stamped(2, AUDIT, BOARD.replace("T11", "Tx"), CLASS, DINNER), "10 11 12 13", False, id="unreadable"
-        ),
+        pytest.param(stamped(2, AUDIT, CLASS, DINNER), "10 12 13", id="deleted"),
+        pytest.param(stamped(2, meet("Audit", 15), BOARD, CLASS, DINNER), "11 12 13 15", id="moved"),
+        pytest.param(stamped(2, BOARD, CLASS, name=CLIPPED), "10 11 12", id="stated range"),
+        pytest.param(stamped(2, AUDIT, CLASS), "10 12 13", id="shorter period"),
+        pytest.param(stamped(2, BOARD, CLASS, DINNER), "10 11 12 13", id="later start"),
+        pytest.param(stamped(2, AUDIT, BOARD, WEEKLY), "04 10 11 11 12 13 18 25", id="series outlasts range"),
+        pytest.param(stamped(2, DINNER), "10 11 12 13", id="one event"),
+        pytest.param(export(), "10 11 12 13", id="empty"),
+        pytest.param(stamped(2, AUDIT, meet("Yoga", 16)), "10 11 12 13 16", id="one in common"),
+        pytest.param(stamped(2, meet("Yoga", 16), AUDIT, name="Home"), "10 11 12 13 16", id="other calendar"),
+        pytest.param(stamped(2, AUDIT, CLASS, DINNER).removesuffix(b"END:VCALENDAR\r\n"), "10 11 12 13", id="cut off"),
+        pytest.param(stamped(2, AUDIT, BOARD.replace("T11", "Tx"), CLASS, DINNER), "10 11 12 13", id="unreadable"),
     ],
 )
-def test_export_removes_only_what_it_shows_to_be_gone(newer: bytes, days: str, asks: bool) -> None:
+def test_export_removes_only_what_it_shows_to_be_gone(newer: bytes, days: str) -> None:
     earlier = stamped(1, AUDIT, BOARD, CLASS, DINNER)
     stream = read_all(earlier, newer)
     assert stream.busy == read_all(newer, earlier).busy == [f"06-{day}" for day in days.split()]
-    assert stream.asks == asks
+
+
+@pytest.mark.parametrize("newer", [stamped(1, AUDIT, CLASS, DINNER), export(AUDIT, CLASS, DINNER)])
+def test_without_a_later_stamp_the_later_upload_of_a_name_holds(newer: bytes) -> None:
+    assert read_all(stamped(1, AUDIT, BOARD, CLASS, DINNER), newer).busy == ["06-10", "06-12", "06-13"]
 
 
 def test_google_export_has_no_later_start() -> None:
@@ -220,7 +222,7 @@ def test_google_export_has_no_later_start() -> None:
 )
 def test_change_of_a_series_holds_beyond_the_single_events(series: list[str], days: str) -> None:
     stream = read_all(stamped(1, AUDIT, DINNER, WEEKLY), stamped(2, AUDIT, DINNER, *series))
-    assert (stream.busy, stream.asks) == ([f"06-{day}" for day in days.split()], False)
+    assert stream.busy == [f"06-{day}" for day in days.split()]
 
 
 def test_event_that_moves_back_holds_in_any_order() -> None:
@@ -241,7 +243,7 @@ def test_cancellation_outlasts_the_other_changes_in_its_file() -> None:
     first = change(2, f"{AUDIT}\nSTATUS:CANCELLED", meet("Board", 15))
     stream = read_all(stamped(1, AUDIT, BOARD), first, change(3, meet("Board", 16)))
     assert stream.busy == ["06-16"]
-    assert stream.history.find_replacer(hashlib.sha256(first).hexdigest()) is None
+    assert hashlib.sha256(first).hexdigest() in asyncio.run(stream.list_calendars())
 
 
 def test_invitation_stays_while_another_account_lists_it() -> None:
@@ -262,12 +264,12 @@ def test_snapshot_replaces_only_its_own_connection() -> None:
     assert read_all(fetch("work", AUDIT, BOARD), fetch("home", BOARD), fetch("work")).busy == ["06-11"]
 
 
-def test_second_csv_counts_too_and_is_asked_about() -> None:
+def test_second_csv_counts_too() -> None:
     stream = Stream()
     header = "Subject,Start Date,Start Time,End Date,End Time"
     for day in (16, 17):
         stream.read("Calendar.csv", f"{header}\nAudit,6/{day}/2026,9:00,6/{day}/2026,17:00".encode())
-    assert (stream.busy, stream.asks) == (["06-16", "06-17"], True)
+    assert stream.busy == ["06-16", "06-17"]
 
 
 def read_reported(*names: str) -> Stream:

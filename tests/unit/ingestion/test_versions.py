@@ -6,8 +6,8 @@ from itertools import permutations
 
 from ingestion.events.versions import ItemVersion, get_item_id, hash_parts, reconcile_versions
 from parley.events.imports import ItemImported, Revision
-from parley.events.twin import PreferenceStated, Retracted
-from parley.journal import NewEvent, StoredEvent
+from parley.events.twin import Retracted
+from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.facts import PersonalFact
 from tests.fakes.events import make_imported_item, make_stated
 from tests.profiles import make_entry
@@ -52,12 +52,8 @@ class Stream:
 
     def active_texts(self) -> list[str]:
         retracted = {id for record in self.events if isinstance(record.event, Retracted) for id in record.event.ids}
-        preferences = [
-            record
-            for record in self.events
-            if isinstance(record.event, PreferenceStated) and str(record.id) not in retracted
-        ]
-        return [preference.event.statement.quote for preference in preferences]
+        texts = [record for record in select(self.events, ItemImported) if str(record.id) not in retracted]
+        return [text.event.text for text in texts if not text.event.revision.arrived_late]
 
 
 def test_same_version_again_changes_nothing() -> None:

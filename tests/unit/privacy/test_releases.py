@@ -188,7 +188,7 @@ async def test_a_newer_version_has_its_own_choice_and_is_taken_back_with_the_ear
     await ana.read(like("sushi", SUSHI))
     await ana.group.release("ana")
     await ana.read(like("karaoke", KARAOKE), "new.md")
-    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
+    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md"))
     assert await ana.list_heard() == [SUSHI]
 
     await ana.group.release("ana", identify_source("new.md"), **{PROJECT: False})
@@ -198,7 +198,7 @@ async def test_a_newer_version_has_its_own_choice_and_is_taken_back_with_the_ear
 async def test_releasing_a_newer_version_does_not_release_what_it_left_out(ana: Ana) -> None:
     await ana.read(like("karaoke", KARAOKE))
     await ana.read(like("sushi", SUSHI), "new.md")
-    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md", replaces=True))
+    await ana.append(FilesLinked(sha256="new.md", earlier="diary.md"))
     await ana.group.release("ana", identify_source("new.md"))
     assert await ana.list_heard() == [SUSHI]
 

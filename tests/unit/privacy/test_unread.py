@@ -10,7 +10,7 @@ from actors.profile.fold import ProfileFold
 from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, LlmUnavailable
-from parley.events.imports import DocumentImported, FilesLinked
+from parley.events.imports import DocumentImported
 from parley.events.twin import ExtractionFinished, LimitsConfirmed, PreferenceStated, TwinEvent, WordsPosted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
@@ -67,14 +67,13 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
 
 
 async def test_only_a_new_source_asks_again(group: Group) -> None:
-    first = await import_unread(group, "notes.md")
+    await import_unread(group, "notes.md")
     await import_unread(group, "monday.html", "website/blog")
     await send(group.world, SENTENCE)
     await confirm(group)
 
     await import_unread(group, "tuesday.html", "website/blog")
     await send(group.world, "It rained all day.")
-    await append(group, FilesLinked(sha256=await import_unread(group, "notes-2.md"), earlier=first, replaces=True))
     assert await list_kinds(group) == []
 
     await import_unread(group, "chat.txt")
@@ -89,19 +88,6 @@ async def test_an_answer_does_not_cover_a_source_that_came_after_its_question(gr
 
     [question] = await group.twins["ana"].editor.list_questions()
     assert "everything in chat.txt." in question.text
-
-
-@pytest.mark.parametrize(("is_restated", "left"), [(True, ["unread"]), (False, [])])
-async def test_only_a_restated_limit_outlasts_a_confirmation(group: Group, is_restated: bool, left: list[str]) -> None:
-    now = group.world.clock.now()
-    value = Unread(fingerprint="f", is_restated=is_restated)
-    statement = Statement(value=value, quote=SENTENCE, origin="offline", stated_at=now, valid_from=now)
-    await append(group, PreferenceStated(statement=statement))
-    await send(group.world, "It rained all day.")
-    await confirm(group)
-
-    assert await list_kinds(group) == left
-    assert (await group.twins["ana"].memory.profile()).has_unread == is_restated
 
 
 @pytest.mark.parametrize(("calls", "kinds"), [(0, ["limits"]), (1, [])])

@@ -243,7 +243,6 @@ def test_a_forgotten_allergy_that_is_stated_again_is_not_taken_for_safe() -> Non
     ana.confirm_limits()
     ana.learn("I love chess. I am allergic to peanuts.")
 
-    assert [sentence.is_restated for sentence in ana.profile.unread] == [True]
     assert "Provisional" in decide("Peanut satay or pizza?", [ana]).record
 
 
