@@ -18,6 +18,7 @@ from parley.rooms.lessons import AgreementLesson, GoalLesson, Lesson, VoteLesson
 from parley.rooms.outcomes import PendingReason
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer, Vote
+from parley.text.credentials import has_credentials
 
 
 class ChoiceLearner:
@@ -25,7 +26,6 @@ class ChoiceLearner:
 
     Args:
         next_time: Takes a person's ID, and returns the current time, moved past their latest input.
-        is_private: Tells whether a reason is too personal to show the person's values.
     """
 
     def __init__(
@@ -33,12 +33,10 @@ class ChoiceLearner:
         journal: ChatJournal,
         clock: Clock,
         next_time: Callable[[str], Awaitable[datetime]],
-        is_private: Callable[[str], bool],
     ) -> None:
         self._journal = journal
         self._clock = clock
         self._next_time = next_time
-        self._is_private = is_private
 
     async def build_events(self, lesson: Lesson) -> list[NewEvent]:
         """Build the events from which twins learn a room's lesson, and forget what it replaces."""
@@ -71,7 +69,7 @@ class ChoiceLearner:
             decision = decision.replace(options=rated)
 
         text = f"{own_words}\n\n{decision.why}".strip()
-        event = ChoiceMade(decision=decision.replace(private=self._is_private(text)), own_words=text)
+        event = ChoiceMade(decision=decision.replace(private=has_credentials(text)), own_words=text)
         key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
 
         stream = twin_address(uid)

@@ -3,7 +3,7 @@
 `_run_import` is the whole path of a file, and `ingestion.steps` has the details of each step.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
-Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `ingestion.reading.queue`.
+Nothing here reads the person's text: that is left to `ingestion.reading`.
 """
 
 import hashlib
@@ -19,7 +19,6 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
-from ingestion.steps.neighbours import cover_neighbours
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
@@ -41,7 +40,7 @@ log = logging.getLogger(__name__)
 
 
 async def _run_import(stores: IngestionStores, job: FileJob) -> None:
-    """Parse a file, find what its uploader states in it, and append both to the journal in batches."""
+    """Parse a file, append it to the journal in batches, and queue its uploader's text to be read."""
     file = await parse_original(stores, job)
     progress = ProgressReporter(stores.documents, file)
     plan = await plan_import(stores, file, progress)
@@ -59,9 +58,6 @@ async def _run_import(stores: IngestionStores, job: FileJob) -> None:
     await writer.share_known_items()
     await writer.append_facts()
     await replace_earlier(stores, file, progress)
-
-    if plan.is_new_document or job.attempts > 1:  # Otherwise two files could queue each other for ever.
-        await cover_neighbours(stores, file)
 
     await progress.finish()
 
@@ -153,7 +149,6 @@ def preview_file(
         size=len(data),
         uploaded_at=now,
         answers=answers,
-        has_llm=stores.has_llm,
     )
 
     events = build_document_events(document, upload, stores.wordpieces)

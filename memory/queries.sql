@@ -752,19 +752,6 @@ UPDATE upload_file SET speakers = %(speakers)s::jsonb WHERE upload = %(upload)s 
 UPDATE upload_file f SET speakers = %(speakers)s::jsonb, speakers_to_check = %(speakers)s::jsonb
 FROM upload u WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = %(sha256)s;
 
--- Free text of which nothing was read, because its layout suggested other authors to the offline rules.
--- name: unjudged_files
-SELECT f.sha256, (SELECT coalesce(sum(length(payload ->> 'text')), 0) FROM referring_to('file/' || f.sha256)
-                  WHERE stream = 'twin/' || u.person)
-FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE u.person = %(person)s AND f.source IN ('text', 'office', 'pdf', 'picture', 'transcript')
-  AND f.speakers @> '{"needs_answer": true}' AND NOT f.speakers @> '{"has_llm": true}';
-
--- name: leave_speakers_to_llm
-UPDATE upload_file f
-SET speakers = f.speakers || '{"has_llm": true}', speakers_to_check = f.speakers || '{"is_outdated": true}'
-FROM upload u WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s);
-
 -- name: speakers_of_file
 SELECT f.speakers FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.sha256 = %(sha256)s AND f.speakers IS NOT NULL
@@ -982,15 +969,6 @@ WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.stream = %(stream)s AND item_of(e.payload) = ANY(%(items)s::text[])
-ORDER BY e.version;
-
--- name: messages_around
-SELECT DISTINCT ON (e.version) e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM unnest(%(times)s::timestamptz[]) AS given, LATERAL (
-    SELECT * FROM event
-    WHERE stream = %(stream)s AND kind = 'item_imported'
-      AND occurred_at BETWEEN given - interval '1 day' AND given + interval '1 day' OFFSET 0) e
-WHERE e.payload ->> 'thread' = ANY(%(threads)s::text[])
 ORDER BY e.version;
 
 -- name: events_of_kinds

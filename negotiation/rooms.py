@@ -22,10 +22,8 @@ from negotiation.shared.seats import SEATING_EVENTS, build_seat_events
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.errors import ClosingConflict, InvalidEventError, RequestError
-from parley.events.base import ByteRange
 from parley.events.room import ActionRecorded, RoomOpened, Submitted
-from parley.events.twin import WordsPosted
-from parley.identity import new_transaction, parse_owner, room_address
+from parley.identity import new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Clock, Learner, LockingJournal
 from parley.posts import build_question_events
@@ -66,7 +64,6 @@ class Rooms:
         start: Takes the ID of a room with new input, and has it counted. By default, the caller runs the `Room`.
         learner: Lets twins learn from their people's input, in the transaction that stores it.
         find_conflicts: Asks a person's twin whether a decision breaks a limit, which entitles them to reopen it.
-        find_pasted: Takes a person's ID and their comment, and returns the parts of it that others wrote.
     """
 
     def __init__(
@@ -77,14 +74,12 @@ class Rooms:
         start: Callable[[str], Awaitable[object]] = _start_nothing,
         learner: Learner | None = None,
         find_conflicts: FindConflicts | None = None,
-        find_pasted: Callable[[str, str], Awaitable[tuple[ByteRange, ...]]] | None = None,
     ) -> None:
         self._journal = journal
         self._clock = clock
         self._start = start
         self._learner = learner
         self._find_conflicts = find_conflicts
-        self._find_pasted = find_pasted
 
     async def open(
         self,
@@ -205,7 +200,7 @@ class Rooms:
 
         learned = await self._learn(history, given)
         ordered = [*events, *posted, *learned]  # So a vote overrules no limit that its own reason states.
-        await self._append([await self._mark_pasted(new) for new in ordered])
+        await self._append(ordered)
         await self._start(room)
         return _write_receipt(events[-1], submission)
 
@@ -231,7 +226,7 @@ class Rooms:
             except RequestError:
                 if isinstance(given.submission, Agreed):
                     raise
-            related += [await self._mark_pasted(new) for new in posted]
+            related += posted
             related += await self._learn(history, given)
 
         def decide(latest: Sequence[StoredEvent]) -> list[NewEvent]:
@@ -250,13 +245,6 @@ class Rooms:
     def _build_posted_reason(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events that post a vote's reason as a comment, if its person asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
-
-    async def _mark_pasted(self, new: NewEvent) -> NewEvent:
-        """Return a twin's copy of a comment with its quotations marked, and any other event as it is."""
-        if not (self._find_pasted and isinstance(new.event, WordsPosted)):
-            return new
-        pasted = await self._find_pasted(parse_owner(new.stream), new.event.text)
-        return new.replace(event=new.event.replace(pasted=pasted))
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Literal, NamedTuple
 
-from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, ProjectText, QuestionRaised
 from parley.events.twin import Forgotten, PostHidden, WordsPosted
 from parley.identity import derive_event_id, project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.rooms.config import RoomConfig
+from parley.text.block_quotes import find_block_quotes
 
 PLANNER = "Planner"
 """The name under which a program's messages appear."""
@@ -49,7 +49,7 @@ class FoundText(NamedTuple):
 
 
 def build_message_events(
-    project: str, message: MessagePosted, at: datetime, context: Sequence[str] = (), pasted: Sequence[ByteRange] = ()
+    project: str, message: MessagePosted, at: datetime, context: Sequence[str] = ()
 ) -> list[NewEvent]:
     """Build a message's event and, if a person wrote it, the copy for their twin. See `WordsPosted` for the rest."""
     said = message.message
@@ -57,7 +57,7 @@ def build_message_events(
     if message.by is None:
         return [posted]
 
-    words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=tuple(pasted))
+    words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=find_block_quotes(said.text))
     return [posted, copy_to_twin(message.by, str(posted.id), words, at)]
 
 

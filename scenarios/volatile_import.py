@@ -25,11 +25,11 @@ load_tokenizer = cache(WordPieceTokenizer)
 type ParsedFile = tuple[ParsedDocument, UploadContext]
 
 
-def parse_upload(person: Author, name: str, data: bytes, now: datetime, *, has_llm: bool = False) -> ParsedFile:
+def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> ParsedFile:
     """Parse a file that a person gives their twin at `now`. Raises RejectedInputError."""
-    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases), has_llm=has_llm)
+    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases))
     upload = UploadContext(person=person, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)
-    return parse_file(name, data, options), upload.replace(has_llm=has_llm)
+    return parse_file(name, data, options), upload
 
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:
@@ -61,7 +61,7 @@ def build_file_events(
     items = DocumentItems(document, upload, wordpieces)
 
     events = build_document_events(document, upload, wordpieces)
-    events[0] = events[0].replace(event=events[0].event.replace(is_understood=True))
+    events[0] = events[0].replace(event=events[0].event.replace(deferred=deferred, is_understood=True))
     sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):
@@ -71,7 +71,8 @@ def build_file_events(
     for item in document.items:
         source = items.build_source(item)
         statements = extract([source]) if source else ()
-        events += items.build_version(item, statements, deferred=deferred).events
+        imported, *stated = items.build_version(item, statements).events
+        events += [imported.replace(event=imported.event.replace(deferred=deferred)), *stated]
 
     events += build_appointment_events(document, upload)
     for version in build_fact_versions(document, upload):

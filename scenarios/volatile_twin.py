@@ -19,14 +19,10 @@ from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
-from ingestion.events.secrecy import find_covered, list_stored_messages
-from ingestion.events.statements import is_understood
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import get_item_id
 from ingestion.extraction.grounding import IndexedText, Segment
-from ingestion.extraction.job import build_extractor
-from ingestion.extraction.privacy import is_private
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
 from negotiation.rooms import Rooms
@@ -47,7 +43,7 @@ from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
-from serving.jobs import build_answerer, build_matcher, build_parser, build_twin_jobs
+from serving.jobs import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
@@ -217,11 +213,12 @@ class VolatileTwin:
         sources = _list_sources(texts, uploads, now)
 
         profile = await self.twin.memory.profile()
-        if self.model:
-            edits = await find_edits(texts, collect_earlier_versions(_link_namesakes(files, earlier), earlier))
-            extraction = await extract_changes(self._extractor, sources, edits, self.person, profile.current)
-        else:
-            extraction = await self._extractor.extract(sources, self.person, profile.current)
+        edits = (
+            await find_edits(texts, collect_earlier_versions(_link_namesakes(files, earlier), earlier))
+            if self.model
+            else [None] * len(texts)
+        )
+        extraction = await extract_changes(self._extractor, sources, edits, self.person, profile.current)
 
         found = _group_statements(extraction, sources)
         stated: list[NewEvent] = []
@@ -290,9 +287,8 @@ class VolatileTwin:
     async def _hide_secrets(self) -> None:
         """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
         events = await self.read_events()
-        covered = set() if self.model else find_covered(list_stored_messages(events))
         items = select_events(events, ItemImported)
-        messages = {item.revision.item: item for item in items if item.confidential or item.revision.item in covered}
+        messages = {item.revision.item: item for item in items if item.confidential}
 
         fold = self.twin.memory.fold
         exposed = {entry.id for entry in fold.profile.entries if not entry.confidential}
@@ -311,7 +307,6 @@ class VolatileTwin:
         self, events: Sequence[NewEvent], files: Sequence[ParsedFile], texts: Sequence[StoredText], found: Extraction
     ) -> list[NewEvent]:
         """Return the events, with each file's own saying how its `texts` were read, as a server's does."""
-        documents = {upload.sha256: document for document, upload in files}
         numbers: defaultdict[str, list[int]] = defaultdict(list)
         for number, text in enumerate(texts):
             numbers[text.sha256].append(number)
@@ -320,7 +315,7 @@ class VolatileTwin:
         for new in events:
             event = new.event
             if isinstance(event, DocumentImported):
-                is_whole = is_understood(documents[event.sha256], numbers[event.sha256], found)
+                is_whole = found.unread.keys().isdisjoint(numbers[event.sha256])
                 event = event.replace(deferred=self.model is not None, is_understood=is_whole)
             marked.append(new.replace(event=event))
         return marked
@@ -340,7 +335,6 @@ class VolatileTwin:
             content=text,
             said_at=at,
             is_follow_up=bool(turns),
-            has_llm=self.model is not None,
         )
         return build_message_event(turn)
 
@@ -392,7 +386,7 @@ def build_learner(journal: VolatileJournal, twins: Sequence[VolatileTwin]) -> Ch
     async def next_time(uid: str) -> datetime:
         return by_uid[uid].tick()
 
-    return ChoiceLearner(journal, twins[0].clock, next_time, is_private)
+    return ChoiceLearner(journal, twins[0].clock, next_time)
 
 
 def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:

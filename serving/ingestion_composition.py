@@ -1,30 +1,22 @@
 """Builds the dependencies of file parsers and connectors, in the processes that run them."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache, lru_cache, partial
 
-from actors.profile.fold import ProfileFold
 from actors.profile.rereading import FoldedEntries
 from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
 from ingestion.steps.stores import IngestionStores
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.text_queue import TextQueue
-from parley.journal import StoredEvent
-from parley.profile.entries import ProfileEntry
-from parley.profile.extraction import Author
 from parley.settings import Settings
 from serving.composition import Adapters
 
 _load_tokenizer = cache(WordPieceTokenizer)
 
 
-def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> IngestionStores:
-    """Build the import pipeline's dependencies.
-
-    Args:
-        has_llm: Whether the server has an LLM. The pipeline then extracts no entries, and queues the texts for it.
-    """
+def build_ingestion_stores(adapters: Adapters) -> IngestionStores:
+    """Build the import pipeline's dependencies."""
     settings = adapters.settings
     return IngestionStores(
         documents=adapters.documents,
@@ -35,8 +27,6 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         clock=adapters.clock,
         wordpieces=lambda text: _load_tokenizer().offsets(text),  # Reading the queue needs no tokenizer.
         limit_bytes=settings.serve.max_upload_mb * 1024 * 1024,
-        has_llm=has_llm,
-        fold_entries=_fold_entries,
         fold_profile=FoldedEntries,
         schedule_names=adapters.names.schedule,
         keeps_names=settings.ingestion.entities and not settings.has_gemini,
@@ -45,16 +35,6 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         ocr_languages=settings.ingestion.ocr_languages,
         speech_model=settings.ingestion.speech_model,
     )
-
-
-def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
-    """Return the current entries that a person's events give.
-
-    The twin is not asked, because its profile may lag behind a file that was just imported.
-    """
-    fold = ProfileFold(author.uid, author.name, author.timezone)
-    fold.read(events)
-    return fold.profile.current
 
 
 @lru_cache(maxsize=1)

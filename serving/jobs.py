@@ -7,13 +7,24 @@ from actors.chat.interface import AnswerGenerator
 from actors.chat.job import LlmAnswerer
 from actors.jobs import LlmTwinJobs, TwinJobs
 from actors.matching.job import LlmMatcher
+from ingestion.extraction.job import LlmExtractor
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.job import LlmParser
 from parley.ports import ChatModel, Embedder
+from parley.profile.extraction import PreferenceExtractor
 from parley.profile.matching import OptionMatcher
 from parley.settings.groups import EVIDENCE_TOKENS
+
+
+def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
+    """Return what reads a person's texts into entries."""
+    if model:
+        return LlmExtractor(model)
+    from offline.extraction.extractor import OfflineExtractor
+
+    return OfflineExtractor()
 
 
 def build_parser(model: ChatModel | None) -> QuestionParser:

@@ -10,8 +10,6 @@ from weakref import WeakValueDictionary
 from actors.hosting.directory import TwinHandle
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
-from ingestion.events.chunking import find_pasted
-from ingestion.extraction.privacy import is_private
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore
@@ -23,8 +21,6 @@ from negotiation.rooms import Rooms
 from negotiation.shared.parsing.interface import QuestionParser
 from parley.clock import next_timestamp
 from parley.errors import RequestError
-from parley.events.base import ByteRange
-from parley.profile.extraction import Author
 from parley.settings.groups import MAX_REPLICA_REQUESTS
 from parley.system.concurrency import CachedCall
 from serving.auth.rate_limits import RateLimiter, StreamSlots
@@ -72,14 +68,13 @@ class Services:
         self.feedback = FeedbackStore(postgres)
         self.receipts = ReceiptStore(postgres)
 
-        self.learner = ChoiceLearner(adapters.journal, adapters.clock, self.next_event_time, is_private)
+        self.learner = ChoiceLearner(adapters.journal, adapters.clock, self.next_event_time)
         self.rooms = Rooms(
             adapters.journal,
             adapters.clock,
             start=self._start_room,
             learner=self.learner,
             find_conflicts=lambda person, query: self.twin(person).call(Twin.find_conflicts, query),
-            find_pasted=self.find_pasted,
         )
 
         self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # The other half is for ordinary requests.
@@ -109,12 +104,6 @@ class Services:
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
-
-    async def find_pasted(self, uid: str, text: str) -> tuple[ByteRange, ...]:
-        """Return the parts of a person's post or comment that quote other people."""
-        person = await self.adapters.registry.get_person(uid)
-        author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-        return await asyncio.to_thread(find_pasted, text, author)
 
     async def next_event_time(self, person: str) -> datetime:
         """Return the current time, moved past a person's latest input even if the clock is frozen."""

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from pydantic import BaseModel, Field
 
-from parley.events.imports import DocumentImported
+from parley.events.imports import DocumentImported, FileUnread
 from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread, PreferenceStated
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.entries import Statement
@@ -51,7 +51,12 @@ class UnreadState(BaseModel):
     def apply(self, event_id: str, stored: StoredEvent) -> None:
         """Change the state by one event of the journal."""
         match event := stored.event:
-            case DocumentImported(deferred=False, is_understood=False) | DocumentImported(hides_limit=True):
+            # Only 0.4.0 has read a file without deferring it.
+            case (
+                FileUnread()
+                | DocumentImported(deferred=False, is_understood=False)
+                | DocumentImported(hides_limit=True)
+            ):
                 source = identify_source(stored.transaction_id, event.connection)
                 self.offline[event_id] = _UnreadText(stored.version, source, event.sha256, event.name)
             case MessageUnread() | ExtractionFinished(may_be_unread=True) if not self.covers_messages:

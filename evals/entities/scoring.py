@@ -22,7 +22,6 @@ from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDatas
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
 from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
-from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import MAX_BATCH_CHARS
 from parley.client import Client
 from parley.llm.model import ProviderModel
@@ -31,6 +30,7 @@ from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
+from serving.jobs import build_extractor
 
 _SCORED_TYPES = {
     "PERSON": "person",

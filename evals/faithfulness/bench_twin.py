@@ -71,7 +71,7 @@ class BenchTwin(VolatileTwin):
 
     async def import_file(self, name: str, data: bytes) -> None:
         """Parse a note or a chat export, and record it with its statements. Raises LlmError."""
-        await self.import_files([parse_upload(self.person, name, data, self._now, has_llm=self.model is not None)])
+        await self.import_files([parse_upload(self.person, name, data, self._now)])
 
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
         """Ask the twin to rank the options."""

@@ -74,7 +74,7 @@ class ProbedTwin(VolatileTwin):
     async def import_life(self, llm: ChatModel | None = None) -> None:
         """Import the statements as a chat export, so that the twin has each as a text and as an entry."""
         lines = [f"[{said.at:%Y-%m-%d, %H:%M:%S}] {_PERSON.name}: {said.text}\n" for said in self.life]
-        export = parse_upload(_PERSON, "WhatsApp Chat with Sam.txt", "".join(lines).encode(), NOW, has_llm=True)
+        export = parse_upload(_PERSON, "WhatsApp Chat with Sam.txt", "".join(lines).encode(), NOW)
         await self.activate()
         with record_requests(llm):
             await self.import_files([export])

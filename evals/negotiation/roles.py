@@ -108,7 +108,7 @@ class Cast:
         if not files:
             return twin
 
-        parsed = [parse_upload(person, name, data, now, has_llm=True) for name, data in files.items()]
+        parsed = [parse_upload(person, name, data, now) for name, data in files.items()]
         for document, upload in parsed:
             if DocumentAuthorship(document, upload).speakers.needs_answer:
                 print_progress(f"Nothing in {upload.name} counts as {person.name}'s: its author is unclear.")

@@ -32,7 +32,6 @@ from graph import embedded_falkordb
 from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import Relation, document, named_entity, topic, twin
-from ingestion.extraction.job import build_extractor
 from memory import embedded_postgres
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import LocalEmbedder
@@ -46,7 +45,7 @@ from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
 from parley.records import Fact
-from serving.jobs import build_answerer, build_matcher, build_twin_jobs
+from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 
 _TYPICAL_MEMORIES = 100
 _TYPICAL_ASKERS = 20

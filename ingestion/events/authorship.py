@@ -3,7 +3,7 @@
 A file with one author is the uploader's unless it names somebody else. Among several, the uploader is found by
 the export's own marks, by name or by their answer. Text without an author is then nobody's.
 
-With an LLM, no byline is looked for in a continuous text. The LLM reads it, and may have the uploader asked.
+In a continuous text, the extractor judges whose words they are, and may have the uploader asked.
 """
 
 import re
@@ -16,14 +16,12 @@ from ingestion.events.chunking import Provenance, find_provenance
 from ingestion.events.senders import match_senders
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import hash_parts
-from ingestion.extraction.bylines import Byline, find_byline, may_be_person, shows_other_writer
 from ingestion.parsers.base import Item, ParsedDocument
 from ingestion.parsers.chats.messages import SELF_LABELS, split_author
-from ingestion.speakers.labels import NUMBERED_SPEAKER, is_person_name
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, AnsweredFile, FileAuthor, FileAuthors, NameMatch
 from parley.profile.extraction import Author, SourceText
 from parley.profile.withheld import fingerprint_texts
-from parley.text.words import split_words
+from parley.text.words import LETTERS, fold_text, load_given_names, split_words
 
 _INVISIBLE = re.compile(r"[\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 _PRONOUNS = re.compile(r" [(\[]\w+(?:/\w+)+[)\]]$")
@@ -35,6 +33,7 @@ _GENERATED_LABEL = re.compile(
 )
 """What meeting and transcription programs call somebody whose name they do not know."""
 
+_NUMBERED_SPEAKER = re.compile(r"speaker[ _]?(?:\d+|[a-z])", re.IGNORECASE)
 _MAX_DICTATION_CHARS = 2_500  # About three minutes.
 _SKETCHED_CHARS = 20_000
 _SKETCH_SIZE = 16
@@ -98,6 +97,27 @@ def _shares_word(author: str, person: Author) -> bool:
     return not set(split_words(author)).isdisjoint(split_words(" ".join(person.names)))
 
 
+def _is_person_name(name: str) -> bool:
+    """Return whether a name in a file's metadata starts with a common given name, unlike "admin"."""
+    return not load_given_names().isdisjoint(split_words(name)[:1])
+
+
+def _may_be_person(name: str, person: Author) -> bool:
+    """Return whether a name fits the person, as "Ana", "A. Sousa" and "Ana Maria Sousa" fit Ana Sousa."""
+    if name.lower() in person.names:
+        return True
+
+    words = LETTERS.findall(fold_text(name))
+    for own_name in (person.name, *person.aliases):
+        own = LETTERS.findall(fold_text(own_name))
+        is_longer = set(own) <= set(words) and (len(own) > 1 or " " not in person.name)
+        abbreviations = [word for word in words if any(part.startswith(word) for part in own)]
+        is_shorter = set(words) & set(own) and abbreviations == words
+        if own and (is_longer or is_shorter):
+            return True
+    return False
+
+
 def _list_name_forms(full_name: str, given_names: Iterable[str]) -> set[str]:
     """List simplified address book forms of a name, such as "pip tranter" and "tranter philippa"."""
     *given, surname = full_name.split() or [""]
@@ -158,7 +178,7 @@ class DocumentAuthorship:
         if len(found.authors) == 1 or found.candidates:
             hashes = sorted(fingerprint[:4] for fingerprint in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
             found = found.replace(sketch=hashes[:_SKETCH_SIZE])
-        self.speakers = apply_answers(found.replace(has_llm=upload.has_llm), upload.sha256, upload.answers)
+        self.speakers = apply_answers(found, upload.sha256, upload.answers)
         self._own = {author.name: author for author in self.speakers.authors if author.is_own}
 
     def is_own(self, item: Item) -> bool:
@@ -177,23 +197,23 @@ class DocumentAuthorship:
 
     def _get_speaker(self, item: Item) -> str:
         """Return the name under which an item's author is listed: their own, `SELF`, `UNNAMED`, or "" for nobody."""
-        if self._document.is_unlabelled_speech or self._document.has_unknown_layout:
+        if self._document.is_unlabelled_speech:
             return UNNAMED
-        return item.author or (SELF if self._find_mark(item) else "")
+        if item.author or self._find_mark(item):
+            return item.author or SELF
+        return UNNAMED if self._document.source == "website" else ""  # A saved page may be anybody's.
 
     def _find_mark(self, item: Item) -> bool | None:
         """Return whether the export or the connected account shows an item to be its owner's. None if neither says."""
         upload = self._upload
         if item.own is not None:
             return item.own
-        if upload.own and self._document.source == "transcript":  # Their own site may have an interview.
-            return None
         if item.kind == "page" and item.author and (upload.own or self._document.source == "website"):
-            is_site_name = upload.own and " " not in item.author and not is_person_name(item.author)  # Like "admin".
-            return True if is_site_name or may_be_person(item.author, upload.person) else None
+            is_site_name = upload.own and " " not in item.author and not _is_person_name(item.author)  # Like "admin".
+            return True if is_site_name or _may_be_person(item.author, upload.person) else None
         if upload.own:
             return True
-        if item.kind == "page" and not item.author:
+        if item.kind == "page" and not item.author and self._document.source != "website":
             return self._document.is_records  # The only response to a form.
         return None
 
@@ -272,7 +292,7 @@ class DocumentAuthorship:
         if document.is_unlabelled_speech:
             return len(document.text) <= _MAX_DICTATION_CHARS
         first, *others = {item.author for item in document.items}
-        return not others and NUMBERED_SPEAKER.fullmatch(first) is not None
+        return not others and _NUMBERED_SPEAKER.fullmatch(first) is not None
 
     def _is_foreign_export(self, owners: Set[str], others: Set[str]) -> bool:
         """Return whether somebody other than the uploader made this export, so that its "Me" is not the uploader.
@@ -284,7 +304,7 @@ class DocumentAuthorship:
             return False
         if self._document.source == "linkedin" and all(_is_other_full_name(owner, person) for owner in owners):
             return True  # Unlike other services, it has people's real names.
-        if is_person_name(self._document.saved_by) and _is_other_full_name(self._document.saved_by, person):
+        if _is_person_name(self._document.saved_by) and _is_other_full_name(self._document.saved_by, person):
             return True
         return " " in person.name and bool(_match_authors(others, [person.name]))
 
@@ -300,25 +320,20 @@ class DocumentAuthorship:
         return namesakes & authors if is_one_person else set()
 
     def _find_writer(self) -> FileAuthors:
-        """Return the one author of a continuous text: the uploader, unless a byline or metadata names another.
+        """Return the one author of a continuous text: the uploader, unless its metadata names another.
 
         Records, calendars and lists of fields have none.
         """
         document = self._document
-        person = self._upload.person
-        if has_no_author(document, self._upload) or document.calendar or document.stated:
+        if has_no_author(document) or document.calendar or document.stated:
             return FileAuthors()
         if self._upload.candidates:
             return FileAuthors(authors=self._upload.candidates)
 
-        name, is_declared = Byline() if self._upload.has_llm else find_byline(document.text, person)
-        if name and not (self._upload.own or may_be_person(name, person)):
-            # Whoever says that they wrote a note headed "Ben Hall", or filled in his template, is not thereby Ben.
-            author = FileAuthor(name=name, messages=1, match="unknown", is_label=not is_declared)
-        elif not name and self._is_saved_by_somebody_else():
+        if self._is_saved_by_somebody_else():
             author = FileAuthor(name=f"Saved by {document.saved_by}", messages=1, match="unknown", is_label=True)
         else:
-            author = FileAuthor(name=name if is_declared else SELF, messages=1, match="certain", is_label=True)
+            author = FileAuthor(name=SELF, messages=1, match="certain", is_label=True)
         return FileAuthors(authors=(author,))
 
     def _is_saved_by_somebody_else(self) -> bool:
@@ -328,19 +343,19 @@ class DocumentAuthorship:
         """
         name = self._document.saved_by
         person = self._upload.person
-        is_full_name = " " in name and any(map(is_person_name, name.split(",")))
+        is_full_name = " " in name and any(map(_is_person_name, name.split(",")))
         names_uploader = person.name.casefold() in self._document.text.casefold()
-        return is_full_name and not (names_uploader or may_be_person(name, person))
+        return is_full_name and not (names_uploader or _may_be_person(name, person))
 
 
-def has_no_author(document: ParsedDocument, upload: UploadContext) -> bool:
+def has_no_author(document: ParsedDocument) -> bool:
     """Return whether a text only renders data fields. An LLM judges a plain table, which may be a log with notes."""
-    return document.is_records and not (upload.has_llm and document.source == "table")
+    return document.is_records and document.source != "table"
 
 
 def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     """Return whether a continuous text is the uploader's, apart from what it quotes."""
-    if has_no_author(document, upload):
+    if has_no_author(document):
         return False
     authors = DocumentAuthorship(document, upload).speakers.authors
     return not authors or any(author.is_own for author in authors)
@@ -357,7 +372,7 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
         return upload.replace(project=None)
     if ALL_MINE in speakers.own_names:
         return upload.replace(claimed=[SELF])
-    if speakers.candidates:
+    if len(speakers.authors) > 1 and not document.items:
         return upload.replace(speaks_as=sorted(speakers.own_names))
 
     names = [author.name for author in speakers.authors if author.is_own and author.match != "certain"]
@@ -367,7 +382,7 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
 def find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
     """Find other people's words and the dated sections in a continuous text. A table's authorship is unknown.
 
-    With an LLM, the layout only tells where others may speak, and whichever prompt shows such a passage judges it.
+    A block quote may be a callout in the person's own words, so whichever prompt shows such a passage judges it.
     """
     if document.is_records:
         return Provenance(None)
@@ -376,10 +391,8 @@ def find_document_provenance(document: ParsedDocument, upload: UploadContext, so
     if document.calendar is not None:
         return Provenance(document.invitations)
 
-    provenance = find_provenance(source, upload.writer, upload.uploaded_at.date())
-    if not upload.has_llm:
-        return provenance
-    if not upload.claimed and (upload.speaks_as or shows_other_writer(document.text, upload.person)):
+    provenance = find_provenance(source, upload.person, upload.uploaded_at.date())
+    if upload.speaks_as:
         return provenance._replace(others=None)
     return provenance._replace(others=(), doubtful=provenance.others or ())
 
@@ -391,7 +404,7 @@ def add_doubt(speakers: FileAuthors, names: Iterable[str], person: Author) -> Fi
         FileAuthor(name=name, messages=1, match="unknown", is_label=is_label(name, person)) for name in sorted(offered)
     ]
     authors.append(FileAuthor(name=ALL_MINE, messages=0, match="unknown", is_label=True))
-    return speakers.replace(authors=authors, needs_answer=True, has_llm=True)
+    return speakers.replace(authors=authors, needs_answer=True)
 
 
 def build_item_id(item: Item) -> str:

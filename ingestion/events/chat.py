@@ -4,15 +4,15 @@ from typing import Literal
 
 from pydantic import AwareDatetime
 
-from ingestion.events.chunking import find_provenance
 from ingestion.events.upload import build_event
-from ingestion.extraction.privacy import is_amendment, is_private
 from parley.chat import ButtonCall
 from parley.events.chat import MessageSent
 from parley.identity import make_chat_key
 from parley.journal import NewEvent
-from parley.profile.extraction import Author, SourceText
+from parley.profile.extraction import Author
 from parley.records import Value
+from parley.text.block_quotes import find_block_quotes
+from parley.text.credentials import has_credentials
 
 
 class ChatTurnInput(Value):
@@ -25,7 +25,6 @@ class ChatTurnInput(Value):
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it.
-        has_llm: An LLM reads it, and so judges any request for secrecy in it.
     """
 
     person: Author
@@ -41,7 +40,6 @@ class ChatTurnInput(Value):
     is_edit: bool = False
     is_follow_up: bool = False
     tool: ButtonCall | None = None
-    has_llm: bool = False
 
 
 def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
@@ -50,12 +48,6 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
     Chatting about a project shares nothing with its members; only uploads do.
     """
     is_owner = turn.role == "person"
-    pasted = None
-    if is_owner:
-        source = SourceText(text=turn.content, written_at=turn.said_at)
-        pasted = find_provenance(source, turn.person, turn.said_at.date()).others
-
-    uses_patterns = is_owner and not turn.has_llm
     event = MessageSent(
         project=turn.project,
         session_id=turn.session_id,
@@ -65,10 +57,9 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         sender=turn.sender,
         program=turn.program,
         content=turn.content,
-        pasted=tuple(pasted or ()),
+        pasted=find_block_quotes(turn.content) if is_owner else (),
         needs_extraction=is_owner and not turn.tool,
-        private=is_private(turn.content),
-        is_amendment=uses_patterns and is_amendment(turn.content),
+        private=has_credentials(turn.content),
         is_edit=turn.is_edit,
         is_follow_up=turn.is_follow_up,
         tool=turn.tool,

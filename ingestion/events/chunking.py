@@ -8,15 +8,14 @@ from typing import NamedTuple
 
 from pydantic import Field
 
-from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.spans import overlaps
 from ingestion.parsers.blocks import BlockKind, split_blocks
 from memory.encoders.tokenizer import count_tokens
-from parley.events.base import ByteRange
 from parley.events.imports import AttributedPassage
 from parley.profile.extraction import Author, SourceText
 from parley.records import Value
+from parley.text.block_quotes import find_block_quotes
 from parley.text.encoded import find_encoded_data
 from parley.text.quotation import split_by_author
 from parley.text.sentences import ByteOffsets, split_sentences
@@ -270,26 +269,17 @@ class Provenance(NamedTuple):
 
 
 def find_provenance(source: SourceText, author: Author, today: date, start: int = 0) -> Provenance:
-    """Find other people's words and dated sections in a text.
+    """Find the block quotes and dated sections in a text.
 
     Args:
         today: The latest date on which the text can have been written.
         start: Byte offset of the text in its document.
     """
     offsets = ByteOffsets(source.text)
-    others = find_foreign_spans(source.text, author)
     has_entries = source.dated_by != "message"
     entries = find_entry_dates(source.text, source.written_at, author.timezone, today) if has_entries else []
-    return Provenance(
-        [(start + offsets[begin], start + offsets[end]) for begin, end in others],
-        [(start + offsets[begin], when) for begin, when in entries],
-    )
-
-
-def find_pasted(text: str, author: Author) -> tuple[ByteRange, ...]:
-    """Return the parts of a post or a comment that quote other people."""
-    offsets = ByteOffsets(text)
-    return tuple((offsets[begin], offsets[end]) for begin, end in find_foreign_spans(text, author))
+    dates = [(start + offsets[begin], when) for begin, when in entries]
+    return Provenance(find_block_quotes(source.text, start), dates)
 
 
 def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) -> tuple[AttributedPassage, ...]:

@@ -162,7 +162,7 @@ async def extract_changes(
     author: Author,
     known: Sequence[ProfileEntry],
 ) -> Extraction:
-    """Extract the sources with an LLM, which gets only the changed parts of those with an edit. Raises LlmError."""
+    """Extract the sources, and only the changed parts of those with an edit. Raises LlmError."""
     parts: list[SourceText] = []
     origins: list[int] = []
     statements: list[ExtractedStatement] = []
@@ -182,7 +182,21 @@ async def extract_changes(
 
     statements += [found.replace(source=origins[found.source]) for found in extraction.statements]
     statements.sort(key=lambda found: (found.source, found.start))
-    return extraction.replace(statements=statements, names=names | extraction.names)
+    return extraction.replace(
+        statements=statements,
+        names=names | extraction.names,
+        unread=_join_parts(extraction.unread, origins),
+        private=_join_parts(extraction.private, origins),
+        doubts=_join_parts(extraction.doubts, origins),
+    )
+
+
+def _join_parts[T](by_part: Mapping[int, Sequence[T]], origins: Sequence[int]) -> dict[int, list[T]]:
+    """Return what was found in parts by the index of their source. `origins` has that index for each part."""
+    by_source: dict[int, list[T]] = {}
+    for part, found in by_part.items():
+        by_source.setdefault(origins[part], []).extend(found)
+    return by_source
 
 
 def select_changed(source: SourceText, edit: Edit) -> list[SourceText]:

@@ -8,20 +8,19 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from functools import cached_property
 
-from ingestion.events import secrecy
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Provenance, Wordpieces, attribute_passages, find_provenance, split_passages
 from ingestion.events.replies import EarlierMessage, add_context, link_replies
 from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_event, build_preference_event, shorten_key
 from ingestion.events.versions import ItemVersion, hash_parts
-from ingestion.extraction.privacy import find_private_spans
 from ingestion.parsers.base import Item, ParsedDocument
 from parley.events.imports import NEVER, ItemImported, ReplyLinks, Revision
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.entries import DatedBy
 from parley.profile.extraction import ExtractedStatement, SourceText
 from parley.records import Span
+from parley.text.credentials import has_credentials
 
 _NO_LINKS = ReplyLinks()
 
@@ -37,8 +36,7 @@ class DocumentItems:
         self.authorship = DocumentAuthorship(document, upload)
         self._stored_as_own: set[str] = set()
         self._stored_as_context: set[str] = set()
-        self._conversation = [] if upload.has_llm else secrecy.list_messages(document.items)
-        self._confidential = secrecy.find_covered(self._conversation)
+        self._confidential: set[str] = set()
         self._links = link_replies(document.items, build_item_id)
         self._messages = {
             build_item_id(item): EarlierMessage(item.author, item.text, self.is_own(item)) for item in document.items
@@ -49,13 +47,13 @@ class DocumentItems:
         return self.authorship.is_own(item)
 
     def is_saved_mail(self, item: Item) -> bool:
-        """Return whether an item is a mail to the uploader that they saved by itself, and an LLM is there to read it.
+        """Return whether an item is a mail to the uploader that they saved by itself.
 
         Of a whole mailbox, only their own mails are read: the rest would multiply the cost, and is mostly noise.
         """
         is_single = len(self._document.items) == 1 and self._document.name.lower().endswith((".eml", ".msg"))
         is_received = self.authorship.speakers.is_received and not self.is_own(item)
-        return self._upload.has_llm and is_single and is_received
+        return is_single and is_received
 
     def build_source(self, item: Item) -> SourceText | None:
         """Return the text to extract from, or None if the item is not the person's own writing."""
@@ -73,8 +71,8 @@ class DocumentItems:
     def note_stored(self, stored: Sequence[StoredEvent]) -> None:
         """Remember which items the journal holds as the uploader's own and which as other people's.
 
-        An answer or a new alias may have changed that since, which affects how a new revision ranks. A confidential
-        item stays so, even if it was edited or this copy lacks the request.
+        An answer or a new alias may have changed that since, which affects how a new revision ranks. An item that 0.4.0
+        has marked as confidential stays so, even if it was edited.
         """
         for item in select_events(stored, ItemImported):
             if item.confidential:
@@ -83,15 +81,6 @@ class DocumentItems:
                 self._stored_as_own.add(item.revision.item)
             else:
                 self._stored_as_context.add(item.revision.item)
-
-    def note_neighbours(self, neighbours: Sequence[StoredEvent]) -> None:
-        """Let the requests for secrecy among these journaled messages cover the document's items."""
-        self._confidential |= self.find_covered(neighbours)
-
-    def find_covered(self, neighbours: Sequence[StoredEvent]) -> set[str]:
-        """Return the IDs of all that requests for secrecy cover, in the document and in these journaled messages."""
-        others = [message for message in secrecy.list_stored_messages(neighbours) if message.id not in self._messages]
-        return secrecy.find_covered([*others, *self._conversation])
 
     def identify(self, item: Item) -> tuple[str, str]:
         """Return the item's ID and content hash."""
@@ -106,11 +95,11 @@ class DocumentItems:
         return amendments
 
     def build_version(
-        self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False, is_bulk: bool = False
+        self, item: Item, statements: Sequence[ExtractedStatement], *, is_bulk: bool = False
     ) -> ItemVersion:
         """Build an item's revision, with the journal events for the item and its statements.
 
-        A `deferred` item is left to be read later, and `is_bulk` marks one of a large import.
+        The item is left to be read later. `is_bulk` marks one of a large import.
         """
         upload = self._upload
         confidential = build_item_id(item) in self._confidential
@@ -139,9 +128,9 @@ class DocumentItems:
             start=item.start,
             end=item.end,
             passages=attribute_passages(passages, self._find_provenance(item)),
-            private=item.is_direct or confidential or has_private_statement or bool(find_private_spans(item.text)),
+            private=item.is_direct or confidential or has_private_statement or has_credentials(item.text),
             confidential=confidential,
-            deferred=deferred,
+            deferred=True,
             is_claimed=bool(upload.claimed),
             is_bulk=is_bulk,
             is_saved_mail=self.is_saved_mail(item),
@@ -168,11 +157,11 @@ class DocumentItems:
         return Revision(item=name, digest=digest, stated_at=stated_at, read_at=self._upload.uploaded_at)
 
     def _find_provenance(self, item: Item) -> Provenance:
-        """Find other people's words and dated sections in an item. Somebody else's item is foreign throughout."""
+        """Find the block quotes and dated sections in an item. Somebody else's item is foreign throughout."""
         source = self.build_source(item)
         if source is None:
             return Provenance([(item.start, item.end)])
-        provenance = find_provenance(source, self._upload.writer, self._upload.uploaded_at.date(), item.start)
+        provenance = find_provenance(source, self._upload.person, self._upload.uploaded_at.date(), item.start)
         quoted = [(item.start + start, item.start + end) for start, end in item.quoted]
         return provenance._replace(others=sorted([*quoted, *(provenance.others or ())]))
 

@@ -3,7 +3,6 @@
 Keys depend only on content, never on the order of imports.
 """
 
-from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
@@ -13,7 +12,6 @@ from ingestion.events.chunking import Wordpieces, attribute_passages, split_chun
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import build_document_source, locate_notes
 from ingestion.events.upload import UploadContext, build_event
-from ingestion.extraction.privacy import find_private_spans
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
 from ingestion.parsers.dates.written_dates import to_aware_datetime
@@ -21,6 +19,7 @@ from memory.journal.uploads import FileContents
 from parley.events.base import ByteRange
 from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported
 from parley.journal import NewEvent, select_events
+from parley.text.credentials import find_credentials
 from parley.text.sentences import ByteOffsets
 
 _UNATTRIBUTED_TABLE = (
@@ -48,6 +47,7 @@ def build_document_events(
         media_type=document.media_type,
         size=upload.size,
         is_dated=document.dated is not None,
+        deferred=True,
         connection=upload.connection,
         is_watched=upload.is_watched,
     )
@@ -55,7 +55,7 @@ def build_document_events(
     if document.items:
         return events
 
-    private = _PrivateSpans(document)
+    private = _find_private_ranges(document)
     origin = find_document_provenance(document, upload, source)
     calendar = document.calendar
     notes = locate_notes(document, upload)
@@ -71,14 +71,15 @@ def build_document_events(
             start=chunk.start,
             end=chunk.end,
             passages=attribute_passages(chunk.passages, origin),
-            private_ranges=private.clip(chunk.start, chunk.end),
             dated_by=source.dated_by,
             is_claimed=bool(upload.claimed),
             speaks_as=upload.speaks_as,
             is_calendar=calendar is not None,
+            is_table=document.is_records,
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )
-        events.append(build_event(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event))
+        new = build_event(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event)
+        events.append(mark_private(new, private))
 
     if calendar is not None:
         appointments = build_appointment_events(document, upload)
@@ -109,25 +110,16 @@ def mark_private(chunk: NewEvent[ChunkImported], spans: Iterable[ByteRange]) -> 
     return chunk.replace(event=chunk.event.replace(private_ranges=merged))
 
 
-class _PrivateSpans:
-    """Private byte ranges, found in the whole text because they can cross chunk boundaries."""
+def _find_private_ranges(document: ParsedDocument) -> list[ByteRange]:
+    """Return the bytes that are never shared: each line with a credential, and a calendar's notes."""
+    text = document.text
+    spans = [] if document.private_from is None else [(document.private_from, len(text))]
+    for start, end in find_credentials(text):
+        line_end = text.find("\n", end)
+        spans.append((text.rfind("\n", 0, start) + 1, len(text) if line_end < 0 else line_end))
 
-    def __init__(self, document: ParsedDocument) -> None:
-        text = document.text[: document.private_from]
-        offsets = ByteOffsets(document.text)
-        rest = [(len(text), len(document.text))] if text != document.text else []
-        self._spans = [(offsets[start], offsets[end]) for start, end in (*find_private_spans(text), *rest)]
-        self._ends = [end for _, end in self._spans]
-
-    def clip(self, start: int, end: int) -> tuple[ByteRange, ...]:
-        """Return the private ranges within [start, end), in order."""
-        spans: list[ByteRange] = []
-        for number in range(bisect_right(self._ends, start), len(self._spans)):
-            begin, stop = self._spans[number]
-            if begin >= end:
-                break
-            spans.append((max(begin, start), min(stop, end)))
-        return tuple(spans)
+    offsets = ByteOffsets(text)
+    return [(offsets[start], offsets[end]) for start, end in merge_spans(spans)]
 
 
 def summarize_contents(
@@ -148,7 +140,7 @@ def summarize_contents(
     if not found and document.calendar is None:
         chunks = select_events(events, ChunkImported)
         found = len(chunks)
-        owned = 0 if has_no_author(document, upload) else sum(map(_has_own_passage, chunks))
+        owned = 0 if has_no_author(document) else sum(map(_has_own_passage, chunks))
 
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):

@@ -20,11 +20,16 @@ _MAX_LOOKBACK = 300  # messages
 
 
 class EarlierMessage(NamedTuple):
-    """A message that is read as context. It is `own` if the person who replies wrote it."""
+    """A message that is read as context. It is `own` if the person who replies wrote it.
+
+    One of their own `is_shown` if the same request has it as a text. Otherwise it stays in the context, because it may
+    ask to keep the next one secret.
+    """
 
     author: str
     text: str
     own: bool
+    is_shown: bool = True
 
 
 def link_replies(items: Sequence[Item], identify: Callable[[Item], str]) -> dict[int, ReplyLinks]:
@@ -77,7 +82,7 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
 
     lines: list[str] = []
     for message in earlier:
-        if message.own and not links.is_recorded:
+        if message.own and message.is_shown and not links.is_recorded:
             lines.clear()  # They were shown with that message.
         else:
             lines.append(f"{message.author or 'Somebody'}: {_shorten(message.text, _CONTEXT_CHARS)}")

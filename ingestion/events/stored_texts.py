@@ -10,10 +10,11 @@ from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.replies import EarlierMessage, add_context
-from ingestion.events.statements import build_note_source, outlasts_event
+from ingestion.events.statements import build_note_source
 from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from ingestion.extraction.prompts import QUOTING_MAIL_SOURCE, SAVED_MAIL_SOURCE
+from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent, select
@@ -42,11 +43,6 @@ class StoredText:
         return self.stored.event.sha256
 
     @property
-    def is_bulk(self) -> bool:
-        """Whether it is a message of a bulk import."""
-        return isinstance(self.stored.event, ItemImported) and self.stored.event.is_bulk
-
-    @property
     def revision(self) -> Revision | None:
         """What ties a statement to an item, so that an edit of the item retracts it. None for a document."""
         return get_revision(self.stored.event)
@@ -60,12 +56,10 @@ class StoredText:
     def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
         """Return the statements `found` in this text, with the person's corrections and their place in the file.
 
-        Of a calendar note, only those that hold beyond its event are kept. Of a saved mail, only facts are.
+        Of a saved mail, only facts are kept.
         """
         if isinstance(self.stored.event, ItemImported) and self.stored.event.is_saved_mail:
             found = list(_select_reported_facts(found))
-        if self.is_calendar_note:
-            found = [extracted for extracted in found if outlasts_event(extracted.statement)]
         return [self._locate(extracted) for extracted in claims.settle(self.source, found)]
 
     def build_event(self, statement: Statement, upload: UploadContext) -> NewEvent[PreferenceStated]:
@@ -85,19 +79,18 @@ class StoredText:
         return {id: statement for span, id, statement in quotes if data[span.start - start : span.end - start].strip()}
 
     def build_project_copies(
-        self, upload: UploadContext, withheld: Sequence[Statement], claims: ClaimHistory
+        self, upload: UploadContext, withheld: Sequence[ByteRange], claims: ClaimHistory
     ) -> list[NewEvent]:
         """Build the project's events for a text that was held back until it was read.
 
-        A chunk loses the quotes of the `withheld` statements. A message with any of them is not shared at all.
+        A chunk loses the `withheld` bytes of its file. A message with any of them is not shared at all.
         """
         if not (upload.project and self.stored.event.deferred):
             return []
 
         text = claims.blank_event(self.stored, is_shared=True)
         if isinstance(text.event, ChunkImported):
-            quotes = [(statement.span.start, statement.span.end) for statement in withheld if statement.span]
-            text = mark_private(text.narrow(ChunkImported), quotes)
+            text = mark_private(text.narrow(ChunkImported), withheld)
         elif withheld:
             return []
         return build_shared_events(upload.project, upload.person.uid, [text])
@@ -175,9 +168,16 @@ def _rebuild_document(
         part = len(data[: chunk.event.start].decode()), len(data[: chunk.event.end].decode())
         kind = f"a document, such as a diary, note or letter, in the file {chunk.event.name}"
         source = SourceText(
-            text=text, kind=kind, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by
+            text=text,
+            kind=kind,
+            part=part,
+            written_at=chunk.occurred_at,
+            dated_by=chunk.event.dated_by,
+            is_claimed=chunk.event.is_claimed,
+            speaks_as=chunk.event.speaks_as,
+            is_unattributed=chunk.event.is_table,
         )
-        yield StoredText(source.replace(is_claimed=chunk.event.is_claimed, speaks_as=chunk.event.speaks_as), 0, chunk)
+        yield StoredText(source, 0, chunk)
 
 
 def _rebuild_notes(
@@ -197,7 +197,7 @@ def _rebuild_items(
     messages: dict[str, EarlierMessage] = {}
     for stored in events:
         item = stored.event
-        messages[item.revision.item] = EarlierMessage(item.author, item.text, item.own)
+        messages[item.revision.item] = EarlierMessage(item.author, item.text, item.own, str(stored.id) in ids)
 
     for stored in events:
         item = stored.event

@@ -29,11 +29,10 @@ class UploadContext(Value):
         is_watched: It comes from a watched folder.
         own: It comes from the person's connected site or account.
         is_description: It is no file, but words that the person typed about themselves.
-        claimed: The byline under which they have said that they wrote it, if any.
+        claimed: The name under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.
         members: The names of the project's other members, who may share the person's first name.
-        has_llm: An LLM judges whose words a continuous text holds.
-        candidates: The authors whom it has offered the person to choose from, if it was unsure.
+        candidates: The authors that its text had in an earlier import, such as those of whom the LLM was unsure.
         speaks_as: The names that they have chosen among those, unless they wrote all of it.
     """
 
@@ -50,14 +49,8 @@ class UploadContext(Value):
     claimed: tuple[str, ...] = ()
     answers: tuple[AnsweredFile, ...] = ()
     members: tuple[str, ...] = ()
-    has_llm: bool = False
     candidates: tuple[FileAuthor, ...] = ()
     speaks_as: tuple[str, ...] = ()
-
-    @property
-    def writer(self) -> Author:
-        """The owner with the `claimed` name, so that extraction does not take their text for a quotation."""
-        return self.person.replace(aliases=(*self.person.aliases, *self.claimed)) if self.claimed else self.person
 
     @property
     def timezone(self) -> str:

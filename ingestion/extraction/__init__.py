@@ -1,1 +1,1 @@
-"""Extraction of typed statements from text, with an LLM or offline."""
+"""Extraction of typed statements from text, with an LLM."""

@@ -1,13 +1,11 @@
-"""Date the parts of a text: diary entries, log lines and forum posts."""
+"""Date the parts of a text: diary entries and log lines."""
 
 from datetime import date, datetime, timedelta
 
-from ingestion.extraction.attribution import find_posts
 from ingestion.extraction.spans import flatten
 from ingestion.parsers.blocks import Block, BlockKind, split_blocks
 from ingestion.parsers.dates.month_names import parse_foreign_date
 from ingestion.parsers.dates.written_dates import (
-    find_dates,
     find_heading_date,
     parse_entry_heading,
     parse_leading_date,
@@ -46,10 +44,6 @@ def find_entry_dates(
             if block.kind is BlockKind.HEADING or not is_upcoming:
                 found[block.line] = day
         is_list = line.endswith(":") or (is_list and not text.startswith("\n\n", block.end))
-
-    for post in find_posts(text, is_author=bool, is_name=bool):
-        if days := [day for _, _, day in find_dates(text[post.start : post.end], today)]:
-            found[post.start] = max(days, key=date.toordinal)  # a header may also say when the poster joined
 
     past = [(start, day) for start, day in sorted(found.items()) if day.toordinal() <= today.toordinal()]
     return [(start, to_aware_datetime(day, timezone)) for start, day in past]

@@ -1,9 +1,9 @@
 """Check the LLM's claims against what code can prove, and turn them into statements.
 
 A claim is wrong unless its quote is in the texts, its types and dates are valid, and its references point to known
-entries. Whose words they are is for the LLM to judge. Each statement passes the privacy filter.
+entries. Whose words they are, and who may hear them, is for the LLM to judge.
 
-The docstrings of the response's models, such as `Dismissal`, are part of the prompt.
+The docstrings of the response's models, such as `Unsure`, are part of the prompt.
 """
 
 from bisect import bisect_left, bisect_right
@@ -45,14 +45,8 @@ _NEVER_LIMITS = ("like", "dislike", "agree", "disagree", "skill", "offer", "know
 _INSTANT = timedelta(microseconds=1)
 
 
-class Dismissal(ExtractedClaim):
-    """An "I am allergic" that is not theirs, not meant, or over."""
-
-    kind: Literal["not_an_allergy"]
-
-
-_Claim = Annotated[ValueClaim | Dismissal, Field(discriminator="kind")]
-_CLAIM_TYPE = TypeAdapter[ValueClaim | Dismissal](_Claim)
+_Claim = Annotated[ValueClaim, Field(discriminator="kind")]
+_CLAIM_TYPE = TypeAdapter[ValueClaim](_Claim)
 
 
 class NameGroup(Value):
@@ -78,7 +72,7 @@ class ExtractionResponse(Value):
     asks_secrecy: bool = Field(False, description="a text asks to keep other parts of its file secret")
 
 
-def parse_claim(claim: object) -> ValueClaim | Dismissal:
+def parse_claim(claim: object) -> ValueClaim:
     """Validate one of a response's `statements`. Raises ValueError if it does not fit its kind."""
     return _CLAIM_TYPE.validate_python(claim, extra="ignore")
 
@@ -91,7 +85,7 @@ class ByteRange(NamedTuple):
     end: int
 
 
-def overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
+def overlap(first: ExtractedStatement, other: ExtractedStatement) -> bool:
     """Return whether two quotes share any bytes of the same text."""
     return first.source == other.source and first.start < other.end and other.start < first.end
 
@@ -188,7 +182,6 @@ class GroundedBatch:
         problems: What is wrong with each of the other claims, worded for the LLM.
         unread: An `Unread` statement for each of those that may be a limit or a secret.
         names: The entity type of each name that the LLM has listed.
-        dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         doubts: By the index of a text whose writer the LLM is unsure of, the names in it.
         cautions: What the person should know about the reading.
         asks_secrecy: A text asks to keep other parts of its file secret.
@@ -204,7 +197,6 @@ class GroundedBatch:
     problems: list[str] = field(default_factory=list[str])
     unread: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     names: dict[str, str] = field(default_factory=dict[str, str])
-    dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     doubts: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     cautions: set[Caution] = field(default_factory=set[Caution])
     asks_secrecy: bool = False
@@ -218,7 +210,7 @@ class GroundedBatch:
         return bool(self.problems) and not loses_little
 
     def add_claims(self, claims: Sequence[object]) -> None:
-        """Check each of the LLM's claims, given as JSON, and add it to `statements`, `dismissed` or `problems`."""
+        """Check each of the LLM's claims, given as JSON, and add it to `statements` or `problems`."""
         for claim in claims:
             try:
                 self._add_claim(parse_claim(claim))
@@ -233,21 +225,20 @@ class GroundedBatch:
     def add_doubts(self, doubts: Sequence[Unsure]) -> None:
         """Note the texts whose writer is unclear, with those of the names that they really hold.
 
-        An allergy in them may be anybody's, so code must not add it. A text that the author has claimed is not unclear.
+        A text that the author has claimed is not unclear.
         """
         names = {doubt.n: doubt.names for doubt in doubts}
         for number, segment in enumerate(self.segments, 1):
             text = segment.parent
             if number in names and not text.source.is_claimed:
                 self.doubts[text.index] = [name for name in names[number] if name.strip() and name in text.text]
-                self.dismissed.append(segment.byte_range)
                 self.cautions.add("unclear_author")
 
     def keep_omitted(self, earlier: "GroundedBatch") -> None:
         """Take over what this repair has left out of an `earlier` answer: valid statements, and unread sentences."""
         known = {(found.source, found.statement.key) for found in earlier.statements}
         added = [found for found in self.statements if (found.source, found.statement.key) not in known]
-        answered = [*added, *self.unread, *self.dismissed]
+        answered = [*added, *self.unread]
         if len(answered) < len(earlier.problems):
             self.unread += [lost for lost in earlier.unread if not any(overlap(lost, place) for place in answered)]
 
@@ -256,7 +247,6 @@ class GroundedBatch:
             found for found in earlier.statements if (found.source, found.statement.key) not in repeated
         ]
         self.names |= earlier.names
-        self.dismissed += earlier.dismissed
         self.doubts |= earlier.doubts
         self.cautions |= earlier.cautions
         self.asks_secrecy |= earlier.asks_secrecy
@@ -273,13 +263,9 @@ class GroundedBatch:
         sentence = _guess_sentence(f"{quote} {claim.get('object', '')}", self.segments)
         self.unread.append(sentence.mark_unread())
 
-    def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
-        """Record a claim as a statement or dismissal. Raises ValueError if wrong."""
+    def _add_claim(self, claim: ValueClaim) -> None:
+        """Record a claim as a statement. Raises ValueError if wrong."""
         evidence = self._locate_quote(claim)
-        if isinstance(claim, Dismissal):
-            self.dismissed.append(evidence.byte_range)
-            return
-
         value = self._build_value(claim)
         reason = None
         if claim.more.because and isinstance(value, Leaning):

@@ -39,7 +39,7 @@ MAX_BATCH_CHARS = 25_000
 """At three times the statements of a usual chat, the answer still fits the default limit of 8,000 tokens."""
 PARALLEL_BATCHES = 8
 """For one person. It is a quarter of an endpoint's initial concurrency, which leaves room for chats and rooms."""
-IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")
+_IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")
 """Scans imported text. Parallel batches would take all of asyncio's threads."""
 _MAX_FRAGMENT_CHARS = 60
 _TAG_CHARS = 40
@@ -67,7 +67,7 @@ async def extract_batches(
         async with slots:
             for structure in {segment.parent.structure for segment in segments}:
                 if len(structure.text) > MAX_BATCH_CHARS:  # On the event loop, it would hold up everybody's rooms.
-                    await asyncio.wrap_future(IMPORT_THREAD.submit(structure.scan))
+                    await asyncio.wrap_future(_IMPORT_THREAD.submit(structure.scan))
             return await _read_batch(model, author, known, segments)
 
     results = await finish_all(map(read, _build_batches(texts)))

@@ -33,13 +33,3 @@ def overlaps(spans: Sequence[CharSpan], start: int, end: int) -> bool:
     """Check whether any of the sorted, disjoint `spans` reaches into [start, end)."""
     last = bisect_left(spans, (end, 0)) - 1
     return last >= 0 and spans[last][1] > start
-
-
-def blank_spans(text: str, spans: Iterable[CharSpan]) -> str:
-    """Replace the spans with spaces."""
-    pieces: list[str] = []
-    position = 0
-    for start, end in merge_spans(spans):
-        pieces += [text[position:start], " " * (end - start)]
-        position = end
-    return "".join([*pieces, text[position:]])

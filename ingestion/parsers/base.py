@@ -78,7 +78,6 @@ class ParseOptions(Value):
         now: Reference time for ambiguous dates and the calendar window.
         timezone: The user's IANA zone, used for times without an offset and for all-day events.
         names: The user's names, used to find them among attendees and form respondents.
-        has_llm: An LLM reads the file, so free text is split into turns only where that hides nothing from it.
         past_days: Days before `now` from which recurring events are expanded.
         future_days: Days after `now` until which they are expanded.
         ocr_languages: Tesseract's languages, joined by "+".
@@ -88,7 +87,6 @@ class ParseOptions(Value):
     now: AwareDatetime
     timezone: str = "UTC"
     names: tuple[str, ...] = ()
-    has_llm: bool = False
     limit_bytes: int = Field(default=20 * 1024 * 1024, gt=0)
     limit_pages: int = Field(default=2_000, gt=0)
     limit_chars: int = Field(default=20_000_000, gt=0)  # 100,000 chat messages have about half of that.
@@ -239,7 +237,6 @@ class ParsedDocument(Value):
         source: Format label, such as "whatsapp" or "pdf".
         pages: Byte range of each PDF page.
         is_unlabelled_speech: It is a recording that names no speaker and marks no change of speaker.
-        has_unknown_layout: Several people seem to speak in it, but it cannot be split into turns.
         saved_by: The name in the file's metadata, which may be that of a template's maker, or of an export's account.
         dated: When it was written. A parser takes it from the content; `date_document` tries the other sources.
         saved_at: The times of creation and change in the file's metadata, in ISO 8601. They may be invalid.
@@ -264,7 +261,6 @@ class ParsedDocument(Value):
     pages: tuple[tuple[int, int], ...] = ()
     dated: date | datetime | None = None
     is_unlabelled_speech: bool = False
-    has_unknown_layout: bool = False
     saved_by: str = ""
     saved_at: tuple[str, ...] = ()
     items: tuple[Item, ...] = ()

@@ -30,9 +30,9 @@ from ingestion.parsers.chats.signal import SignalParser
 from ingestion.parsers.chats.slack import SlackParser
 from ingestion.parsers.chats.sms import SmsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
-from ingestion.parsers.chats.transcript import split_speakers
-from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser, UnsupportedTextChatParser
+from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
+from ingestion.parsers.chats.zoom import ZoomChatParser
 from ingestion.parsers.dating import date_document
 from ingestion.parsers.documents.table import TableParser
 from ingestion.parsers.documents.text import UTF16_BOMS, TextParser, decode_text
@@ -88,7 +88,7 @@ PARSERS: tuple[Parser, ...] = (
     AssistantTextParser(),
     CopilotParser(),
     MeetingJsonParser(),
-    UnsupportedTextChatParser(),
+    ZoomChatParser(),
     TableParser(),
     TextParser(),
     PictureParser(),
@@ -158,8 +158,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
             if (specific := find_parser(name, converted)) is not parser:
                 return date_document(specific.parse(name, converted, options), options).replace(text_is_upload=False)
 
-        document = split_speakers(parser.parse(name, data, options), options)
-        return date_document(document, options)
+        return date_document(parser.parse(name, data, options), options)
 
 
 @contextmanager

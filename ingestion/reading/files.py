@@ -14,11 +14,9 @@ from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import extract_changes, find_edits, load_earlier_versions
 from ingestion.events.mentions import build_name_events
-from ingestion.events.statements import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import hash_parts
-from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import trim_context
 from ingestion.ports import KnownEntries, ReadingTwin
 from ingestion.steps.stores import IngestionStores
@@ -26,14 +24,15 @@ from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import READ_TEXT_TASK, QueuedFile, QueuedText, TextState
 from parley.errors import SyncError
+from parley.events.base import ByteRange
+from parley.events.imports import FileUnread
 from parley.events.project import SentencesWithheld
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent
 from parley.people import Person
-from parley.ports import ChatModel
 from parley.profile.entries import Statement
-from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import fingerprint_statements
 from parley.system.log import bind_scope
 
@@ -48,17 +47,16 @@ class FileReader:
     Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran.
     """
 
-    def __init__(self, stores: IngestionStores, person: Person, model: ChatModel | None) -> None:
+    def __init__(self, stores: IngestionStores, person: Person, extractor: PreferenceExtractor) -> None:
         self._stores = stores
-        self._has_llm = model is not None
-        self._extractor = build_extractor(model)
+        self._extractor = extractor
         self._author = Author.model_validate(dict(person), extra="ignore")
         self._queue = stores.open_queue(person.uid)
         self._stream = twin_address(person.uid)
         self._history = stores.open_history(person.uid)
 
-    async def read(self, twin: ReadingTwin | None, batch: Sequence[QueuedText]) -> None:
-        """Extract entries from a batch of texts and journal them, offline if there is no `twin`. Raises LlmError.
+    async def read(self, twin: ReadingTwin, batch: Sequence[QueuedText]) -> None:
+        """Extract entries from a batch of texts and journal them. Raises LlmError.
 
         The upload of the newest text shows the cost and any caution.
         """
@@ -67,7 +65,7 @@ class FileReader:
             return
 
         sources = list(self._list_sources(texts))
-        if self._has_llm and batch[0].is_of_large_import:
+        if batch[0].is_of_large_import:
             sources = list(map(trim_context, sources))
             await self._stores.schedule_names(self._author.uid)  # A worker can find named entities meanwhile.
 
@@ -75,17 +73,10 @@ class FileReader:
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
 
         with bind_scope(transaction=texts[-1].stored.transaction_id):
-            if twin:
-                known = await twin.list_adjusted_entries()
-                documents = {text.sha256 for text in texts if text.source.part}
-                edits = await find_edits(texts, await load_earlier_versions(self._queue, self._history, documents))
-                extraction = await extract_changes(self._extractor, sources, edits, author, known)
-            else:
-                newest = max(source.written_at for source in sources)
-                is_bulk = any(text.is_bulk for text in texts)
-                is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
-                sources = [source.replace(ahead_of_history=is_ahead) for source in sources]
-                extraction = await read_offline(sources, author, self._history, self._stores.fold_entries)
+            known = await twin.list_adjusted_entries()
+            documents = {text.sha256 for text in texts if text.source.part}
+            edits = await find_edits(texts, await load_earlier_versions(self._queue, self._history, documents))
+            extraction = await extract_changes(self._extractor, sources, edits, author, known)
 
         if extraction.doubts:
             extraction = await self._ask_about_authors(texts, extraction)
@@ -157,27 +148,27 @@ class FileReader:
         for file in await self._queue.list_files({text.id for text in texts}):
             by_upload[file.transaction_id].append(file)
 
-        unclear = {texts[index].sha256 for index in extraction.doubts}
         for files in by_upload.values():
             hashes = {file.sha256 for file in files}
             of_upload = {text: found[text] for text in texts if text.sha256 in hashes}
             await self._commit_upload(
-                files, of_upload, extraction.names, failed, unclear, is_rereading=queued[0].state == "again"
+                files, of_upload, texts, extraction, failed, is_rereading=queued[0].state == "again"
             )
 
     async def _commit_upload(
         self,
         files: Sequence[QueuedFile],
         found: Mapping[StoredText, Sequence[ExtractedStatement]],
-        names: Mapping[str, str],
+        texts: Sequence[StoredText],
+        extraction: Extraction,
         failed: Set[str],
-        unclear: Set[str],
         *,
         is_rereading: bool,
     ) -> None:
         """Journal what was `found` in some files of one upload, merged with what the person has changed meanwhile.
 
-        The files whose author is `unclear`, named by SHA-256, are not shared: nobody has judged what is private there.
+        `extraction` is that of the whole batch of `texts`. A file whose author it doubts is not shared: nobody has
+        judged what is private there.
         """
         stores = self._stores
         uid = self._author.uid
@@ -188,11 +179,15 @@ class FileReader:
         may_share = project in await stores.registry.get_memberships(uid)
         fields = {"person": self._author, "size": 0, "project": project if may_share else None}
         uploads = {file.sha256: UploadContext.model_validate(dict(file) | fields, extra="ignore") for file in files}
+        unclear = {texts[index].sha256 for index in extraction.doubts}
         uploads |= {sha256: uploads[sha256].replace(project=None) for sha256 in uploads.keys() & unclear}
         ids = {text.id for text in found}
         keys = await self._queue.list_keys(ids)
 
-        named = build_name_events([text.stored for text in found], names) if stores.keeps_names else []
+        named = build_name_events([text.stored for text in found], extraction.names) if stores.keeps_names else []
+        unread = {texts[index].sha256 for index in extraction.unread} & uploads.keys()
+        reports = [_build_unread_event(uploads[sha256]) for sha256 in sorted(unread)]
+        private = {texts[index]: spans for index, spans in extraction.private.items()}
 
         async def plan(query: EventQuery) -> list[NewEvent]:
             """Return the events to append, given the journal as it is under the stream's lock.
@@ -209,12 +204,19 @@ class FileReader:
 
             stated = {text: text.list_statements(extracted, claims) for text, extracted in found.items()}
             update = _ProfileUpdate(stores.fold_profile(self._author, events), claims, project, uploads, now)
-            return [*update.merge(stated, failed, is_rereading=is_rereading), *claims.build_silencing_events(), *named]
+            merged = update.merge(stated, private, failed, is_rereading=is_rereading)
+            return [*merged, *claims.build_silencing_events(), *named, *reports]
 
-        read = None if self._has_llm else "offline"
+        read = "offline" if extraction.is_provisional else None
         states: dict[str, TextState | None] = {id: "failed" if id in failed else read for id in ids}
         finish = partial(self._queue.finish, files, states)
         await stores.journal.transact(self._stream, plan, transaction, finish)
+
+
+def _build_unread_event(upload: UploadContext) -> NewEvent[FileUnread]:
+    """Build the event for a file that was not wholly understood. Its key is fixed, so only the first is stored."""
+    event = FileUnread(sha256=upload.sha256, name=upload.name, connection=upload.connection)
+    return build_event(upload.person, f"unread:{upload.sha256}", upload.uploaded_at, event)
 
 
 class _ProfileUpdate:
@@ -236,13 +238,19 @@ class _ProfileUpdate:
         self._index = StatementIndex(known.statements)
 
     def merge(
-        self, found: Mapping[StoredText, Sequence[Statement]], failed: Set[str], *, is_rereading: bool
+        self,
+        found: Mapping[StoredText, Sequence[Statement]],
+        private: Mapping[StoredText, Sequence[ByteRange]],
+        failed: Set[str],
+        *,
+        is_rereading: bool,
     ) -> Iterator[NewEvent]:
         """Yield the events that add each text's new statements, and retract the earlier ones that they replace.
 
         Further events share the text with the file's project, and keep its private sentences from it.
 
         Args:
+            private: The bytes of a text that are not shared, beside the quotes of its private statements.
             failed: The IDs of the texts that are set aside. They are shared once all of their words are read.
             is_rereading: Whether the texts were read offline before, so that their project already has its copies.
         """
@@ -265,7 +273,9 @@ class _ProfileUpdate:
 
             stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
             if not is_rereading and text.id not in failed:
-                withheld = [statement for statement in stated if statement.private]
+                quotes = [statement.span for statement in stated if statement.private]
+                withheld = [(span.start, span.end) for span in quotes if span]
+                withheld += [(text.start + start, text.start + end) for start, end in private.get(text, ())]
                 yield from text.build_project_copies(upload, withheld, self._claims)
 
     def _withhold(self, stated: NewEvent[PreferenceStated], person: str, project: str) -> NewEvent:

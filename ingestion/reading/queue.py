@@ -1,6 +1,6 @@
 """Drain a person's queue of texts, step by step: their messages first, then their files, newest first.
 
-With an LLM, a step reads several batches at once, and journals each as soon as it is answered. Other steps consolidate
+A step reads several batches at once, and journals each as soon as it is answered. Other steps consolidate
 the entries: now and then during a large import, and at the end of any.
 
 The extractor finds the sentences on which the LLM fails. Their texts are set aside with a dead letter, and so is a
@@ -20,7 +20,7 @@ from ingestion.reading.files import BAD_PASSAGE, Batch, FileReader, write_dead_l
 from ingestion.steps.stores import IngestionStores
 from memory.journal.text_queue import QueuedFile, QueuedText, TextState
 from parley.errors import LlmError, LlmUnavailable, is_outage
-from parley.ports import ChatModel
+from parley.profile.extraction import PreferenceExtractor
 from parley.profile.unread import MAX_LISTED_FAILURES
 from parley.system.concurrency import finish_all
 from parley.system.log import bind_scope
@@ -28,7 +28,6 @@ from parley.system.log import bind_scope
 log = logging.getLogger(__name__)
 
 _INTERNAL_ERROR = "The text could not be read, because of an internal error."
-_OFFLINE_BATCH_CHARS = 500_000
 _SLOW_STEP_S = 10.0  # after which further small uploads do not wait for it
 _LINGER_S = 0.2  # for a further upload
 _MAX_GATHER_S = 10.0  # for files that are still being parsed
@@ -62,16 +61,16 @@ def pack_batches(texts: Sequence[QueuedText], max_chars: int) -> list[Batch]:
 
 
 class QueueReader:
-    """Reads one person's queue with `model`, or offline if the server has none.
+    """Reads one person's queue with an `extractor`.
 
     Its methods are safe to repeat. They raise `LlmUnavailable`, or another `ServerError` if a store is down or the text
     changed while it was being read. The text then goes on waiting.
     """
 
-    def __init__(self, stores: IngestionStores, person: str, model: ChatModel | None) -> None:
+    def __init__(self, stores: IngestionStores, person: str, extractor: PreferenceExtractor) -> None:
         self._stores = stores
         self._person = person
-        self._model = model
+        self._extractor = extractor
         self._queue = stores.open_queue(person)
 
     async def read_messages(self, twin: ReadingTwin) -> bool:
@@ -99,29 +98,24 @@ class QueueReader:
             await self._end_step()
         return bool(batch)
 
-    async def read_files(self, twin: ReadingTwin | None = None) -> bool:
+    async def read_files(self, twin: ReadingTwin) -> bool:
         """Consolidate entries if that is due, or else read batches of imported text. Return whether it did either.
 
-        An LLM needs the `twin`. Once no text is left, the files that wait to be shared are queued again.
+        Once no text is left, the files that wait to be shared are queued again.
         """
-        if self._model:
-            await self._wait_for_further_files()
-            batches = await self._list_batches(PARALLEL_BATCHES, MAX_BATCH_CHARS)
-        else:
-            await self._report_not_compared(await self._queue.list_unconsolidated())
-            await self._queue.mark_consolidated()
-            await self._queue.move("again", "offline")
-            batches = await self._list_batches(1, _OFFLINE_BATCH_CHARS)
+        await self._wait_for_further_files()
+        due = await self._queue.list_file_texts(PARALLEL_BATCHES * MAX_BATCH_CHARS)
+        batches = pack_batches(due, MAX_BATCH_CHARS)[:PARALLEL_BATCHES]
 
         next_text = batches[0][0] if batches else None
         if not batches:
             await self._queue.requeue_files_to_share()
-        if twin and await self._consolidate(twin, next_text):
+        if await self._consolidate(twin, next_text):
             return True
         if not batches:
             return False
 
-        files = FileReader(self._stores, await self._stores.registry.get_person(self._person), self._model)
+        files = FileReader(self._stores, await self._stores.registry.get_person(self._person), self._extractor)
         read = partial(self._read_batch, read=partial(files.read, twin), set_aside=files.set_aside)
         reading = asyncio.create_task(finish_all(map(read, batches)))
         await finish_all([reading, self._read_small_uploads_beside(reading, batches, read)])
@@ -136,7 +130,7 @@ class QueueReader:
         Finding a sentence that hangs takes several timeouts, and the person's next file may state an allergy.
         """
         taken = {text.id for batch in batches for text in batch}
-        while self._model:
+        while True:
             await asyncio.wait([reading], timeout=_SLOW_STEP_S)
             if reading.done():
                 return
@@ -145,10 +139,6 @@ class QueueReader:
             small = [text for text in due if text.state == "waiting" and not text.is_of_large_import]
             if further := pack_batches([text for text in small if text.id not in taken], MAX_BATCH_CHARS):
                 await read(further[0])
-
-    async def _list_batches(self, count: int, max_chars: int) -> list[Batch]:
-        """List the next batches of imported text: up to `count`, of up to `max_chars` each."""
-        return pack_batches(await self._queue.list_file_texts(count * max_chars), max_chars)[:count]
 
     async def _end_step(self) -> None:
         """Show that the files no longer wait for the LLM, and schedule the next step."""
@@ -180,6 +170,7 @@ class QueueReader:
         result = await self._report_outage(step)
         if result == "idle":
             if files and not more_to_come:  # Their entries have just been forgotten, or the LLM removed.
+                await self._report_not_compared(files)
                 await self._queue.mark_consolidated()
             return False
 

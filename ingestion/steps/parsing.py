@@ -51,15 +51,15 @@ class ParsedFile:
 async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     """Parse a job's file, store its text, and report its speakers and contents for the uploader to see.
 
-    A file that was imported before is parsed as it was then, with or without an LLM, so that it gives the same events.
+    A text that was imported before keeps its authors, because the person's answer names them.
 
     Raises:
         RejectedInputError: If it cannot be parsed.
         IngestionError: If the stored original is damaged.
     """
-    earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors(has_llm=stores.has_llm)
+    earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors()
     person = await stores.registry.get_person(job.person)
-    document = await _load_document(stores, job, person, has_llm=earlier.has_llm)
+    document = await _load_document(stores, job, person)
     if not job.connection:
         document = await match_messages(stores.open_history(job.person), document)
 
@@ -69,7 +69,7 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     await _store_text(stores, job, document)
 
     upload = await _load_upload(stores, job, person)
-    upload = adapt_upload(document, upload.replace(has_llm=earlier.has_llm, candidates=earlier.candidates))
+    upload = adapt_upload(document, upload.replace(candidates=earlier.authors))
     items = DocumentItems(document, upload, stores.wordpieces)
     await stores.documents.report_speakers(job, items.authorship.speakers)
     job = job.replace(project=upload.project)
@@ -95,13 +95,13 @@ def build_author(person: Person) -> Author:
     return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
 
-async def _load_document(stores: IngestionStores, job: FileJob, person: Person, *, has_llm: bool) -> ParsedDocument:
+async def _load_document(stores: IngestionStores, job: FileJob, person: Person) -> ParsedDocument:
     """Read the stored original and parse it in a thread. Raises `IngestionError` if its hash does not match."""
     data = await stores.originals.read(job.sha256)
     if hashlib.sha256(data).hexdigest() != job.sha256:
         raise IngestionError(f"the stored original of {job.name!r} is damaged")
 
-    options = stores.build_parse_options(person, job.uploaded_at).replace(has_llm=has_llm)
+    options = stores.build_parse_options(person, job.uploaded_at)
     return await asyncio.to_thread(parse_document, job.name, data, options)
 
 

@@ -8,7 +8,6 @@ from ingestion.events.authorship import build_item_id
 from ingestion.events.statements import collect_sources
 from ingestion.events.versions import find_settled
 from ingestion.parsers.base import Item
-from ingestion.steps.neighbours import load_neighbours
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.stores import IngestionStores
@@ -32,7 +31,6 @@ class ImportPlan:
         document_texts: The continuous text or the calendar notes, if the uploader wrote them.
         is_new_document: Whether the journal lacks the document's own event.
         is_bulk: Whether the uploader has too many new messages to read at once.
-        is_deferred: Whether extraction is left to the text queue.
         earlier_files: The hashes of the files of other uploads that brought its known items, or of this very file.
     """
 
@@ -42,7 +40,6 @@ class ImportPlan:
     document_texts: Sequence[SourceText]
     is_new_document: bool
     is_bulk: bool
-    is_deferred: bool
     earlier_files: Set[str]
 
     def list_new_texts(self) -> list[SourceText]:
@@ -54,7 +51,6 @@ class ImportPlan:
 
 async def plan_import(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> ImportPlan:
     """Find what the journal lacks of a file. The items that it holds already are tracked in `progress`."""
-    file.items.note_neighbours(await load_neighbours(stores, file))
     known_items, new_items, earlier_files = await _split_known_and_new(stores, file, progress)
     item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
 
@@ -73,7 +69,6 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
         document_texts=document_texts,
         is_new_document=stored_document is None,
         is_bulk=is_bulk,
-        is_deferred=is_bulk or stores.has_llm,
         earlier_files=set() if file.job.connection else earlier_files,  # All that it fetches is one source anyway.
     )
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from ingestion.events.chunking import Wordpieces
-from ingestion.events.statements import FoldEntries
 from ingestion.parsers.base import DEFAULT_OCR_LANGUAGES, DEFAULT_SPEECH_MODEL, ParseOptions
 from ingestion.ports import KnownEntries
 from memory.files.originals import OriginalStore
@@ -39,8 +38,6 @@ class IngestionStores:
     clock: Clock
     wordpieces: Wordpieces
     limit_bytes: int
-    has_llm: bool
-    fold_entries: FoldEntries
     fold_profile: Callable[[Author, Sequence[StoredEvent]], KnownEntries]
     schedule_names: Callable[[str], Awaitable[None]]
     keeps_names: bool
@@ -55,7 +52,6 @@ class IngestionStores:
             now=now,
             timezone=person.timezone,
             names=(person.name, *person.aliases),
-            has_llm=self.has_llm,
             limit_bytes=self.limit_bytes,
             ocr_languages=self.ocr_languages,
             speech_model=self.speech_model,

@@ -1,7 +1,6 @@
 """Append a file's events to its uploader's stream, in batches.
 
-The uploader's own texts enter the text queue in the same commit: as "waiting" if they have yet to be read, and as
-"offline" if they were read without an LLM.
+The uploader's own texts enter the text queue in the same commit.
 """
 
 from collections.abc import Mapping, Sequence
@@ -62,13 +61,11 @@ class FileWriter:
         progress: ProgressReporter,
     ) -> None:
         self._journal = stores.journal
-        self._has_llm = stores.has_llm
         self._file = file
         self._job = file.job
         self._plan = plan
         self._statements = findings.statements
         self._claims = findings.claims
-        self._is_understood = findings.is_understood
         self._progress = progress
         self._sharer = ProjectSharer(stores, file, findings.claims)
 
@@ -80,9 +77,7 @@ class FileWriter:
         document, *coverage = self._file.head
         silencing = self._claims.build_silencing_events()
         stated = self._build_document_statements()
-        imported = document.event.replace(
-            private_quotes=_list_private_quotes(stated), deferred=self._has_llm, is_understood=self._is_understood
-        )
+        imported = document.event.replace(private_quotes=_list_private_quotes(stated))
         texts = [item.text for item in self._plan.new_items] or [self._file.document.text]
         imported = imported.replace(hides_limit=any(map(self._claims.hides_limit, texts)))
         events = [document.replace(event=imported), *coverage, *silencing, *stated]
@@ -96,7 +91,7 @@ class FileWriter:
     async def append_chunks(self, document: DocumentImported) -> None:
         """Journal the chunks of a continuous text, queue the uploader's own for extraction, and share what is public.
 
-        The stored `document` tells which quotes are private, and whether sharing must wait for extraction.
+        The stored `document` tells which quotes are private, and whether 0.4.0 has read it already without an LLM.
         """
         is_own = bool(self._plan.document_texts)
         is_calendar = self._file.document.calendar is not None
@@ -195,22 +190,16 @@ class FileWriter:
         plan = self._plan
         text = plan.item_texts.get(item)
         statements = self._statements.get(text, ()) if text else ()
-        return self._file.items.build_version(item, statements, deferred=plan.is_deferred, is_bulk=plan.is_bulk)
+        return self._file.items.build_version(item, statements, is_bulk=plan.is_bulk)
 
     def _measure_own_items(self, items: Sequence[Item]) -> dict[str, int]:
-        """Return how many characters an LLM would read for each item that the uploader wrote or saved, by item ID.
-
-        Offline, that includes the words between a transcript's turns, which an LLM may later find to be theirs.
-        """
-        is_split_offline = self._file.document.source == "transcript" and not self._plan.is_deferred
+        """Return how many characters an LLM would read for each item that the uploader wrote or saved, by item ID."""
         sizes: dict[str, int] = {}
         for item in items:
             if text := self._plan.item_texts.get(item):
                 sizes[build_item_id(item)] = measure_source(trim_context(text))
             elif self._file.items.is_saved_mail(item):
                 sizes[build_item_id(item)] = measure_text(item.text)
-            elif is_split_offline and self._plan.item_texts and not item.author:
-                sizes[build_item_id(item)] = len(item.text)
         return sizes
 
     async def _queue_items(
@@ -222,7 +211,7 @@ class FileWriter:
             revision = stored.event.revision
             if revision.item in sizes and not revision.arrived_late:
                 queued[str(stored.id)] = sizes[revision.item]
-        await add_texts(connection, self._job.person, queued, "waiting" if self._plan.is_deferred else "offline")
+        await add_texts(connection, self._job.person, queued, "waiting")
 
     async def _commit_versions(self, versions: Sequence[ItemVersion], after: AfterAppend | None = None) -> None:
         """Journal versions of items in place of older ones, and share them. `after` runs in the same commit."""

@@ -1,6 +1,6 @@
 """Stores uploads, tracks each file from queued to ingested or dead-lettered, and keeps dead letters."""
 
-from collections.abc import Awaitable, Callable, Collection, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -136,17 +136,6 @@ class DocumentStore:
         encoded = speakers.model_dump_json()
         await self._postgres.execute("ask_about_speakers", person=person, sha256=sha256, speakers=encoded)
 
-    async def measure_unjudged_files(self, person: str) -> dict[str, int]:
-        """Count the characters of each free text whose authors were unclear without an LLM, by its SHA-256."""
-        rows = await self._postgres.fetch_all("unjudged_files", person=person)
-        return {sha256: int(chars) for sha256, chars in rows}
-
-    async def leave_speakers_to_llm(self, person: str) -> bool:
-        """Mark those files to be imported anew for an LLM, and return whether there are any."""
-        files = await self.measure_unjudged_files(person)
-        await self._postgres.execute("leave_speakers_to_llm", person=person, files=list(files))
-        return bool(files)
-
     async def find_speakers(self, person: str, sha256: str) -> FileAuthors | None:
         """Return whose words are in a person's file, or None if they have no such file that has been parsed."""
         row = await self._postgres.fetch_one("speakers_of_file", person=person, sha256=sha256)
@@ -178,15 +167,6 @@ class DocumentStore:
             reason: The error message.
         """
         return await self._update_file("return_file", file, code=code, reason=_sanitise_reason(reason))
-
-    async def import_again(self, person: str, files: Collection[str]) -> None:
-        """Queue a person's files with these SHA-256 hashes for another import, except those that have failed."""
-
-        async def work(connection: Connection) -> None:
-            rows = await connection.execute(SQL["read_again"], {"person": person, "files": list(files)})
-            await enqueue(connection, [parse_row(FileKey, row).job for row in await rows.fetchall()])
-
-        await self._postgres.run(work)
 
     async def mark_read(self, file: FileKey, version: int) -> bool:
         """Record that a file's events are journalled up to `version`, and have its owner's queue read.

@@ -20,7 +20,7 @@ _MAX_NAMESAKES = 20
 SELF = "Me"
 """The name of an author whom a file shows to be its owner, without naming them."""
 UNNAMED = "Unnamed speaker"
-"""The name of whoever speaks in captions without labels, or in a layout that cannot be split into turns."""
+"""The name of whoever speaks in captions without labels, or has written a web page that names no author."""
 ALL_MINE = "All of it is mine"
 """The choice that stands beside the names in a text whose author an LLM is unsure of."""
 
@@ -78,10 +78,6 @@ class FileQueries:
         """Return the events of all versions of the items with these IDs."""
         return await self._query("events_of_items", stream=self._stream, items=list(items)) if items else []
 
-    async def read_messages_around(self, threads: Collection[str], times: Collection[datetime]) -> list[StoredEvent]:
-        """Return all versions of the imported messages in these conversations, within a day of any of the times."""
-        return await self._query("messages_around", stream=self._stream, threads=list(threads), times=list(times))
-
     async def list_calendars(self) -> set[str]:
         """Return the hashes of the calendar files that are current."""
         return await self._find_files("current_calendars")
@@ -131,8 +127,6 @@ class FileAuthors(Value):
         needs_answer: It is unclear which of them the uploader is.
         is_answered: An answer, about this file or another, has changed how it is read.
         sketch: The smallest short hashes of its sentences (MinHash), by which a newer version is recognised.
-        has_llm: It was parsed for an LLM, which judges the authors that its format does not state.
-        is_outdated: It was parsed without one, and is to be imported anew.
     """
 
     authors: tuple[FileAuthor, ...] = ()
@@ -141,8 +135,6 @@ class FileAuthors(Value):
     needs_answer: bool = False
     is_answered: bool = False
     sketch: tuple[str, ...] = ()
-    has_llm: bool = False
-    is_outdated: bool = False
 
     @property
     def candidates(self) -> tuple[FileAuthor, ...]:

@@ -268,11 +268,6 @@ WITH due AS (
     WINDOW queue AS (ORDER BY state = 'again', is_of_large_import, written_at DESC, sha256, version DESC))
 SELECT id::text, sha256, state, chars, source, is_of_large_import FROM ranked WHERE ahead < %(chars)s ORDER BY number;
 
--- name: has_older_text
-SELECT FROM text_queue
-WHERE person = %(person)s AND state IN ('waiting', 'again') AND written_at < %(before)s AND id <> ALL(%(ids)s::uuid[])
-LIMIT 1;
-
 -- name: has_waiting_text
 SELECT FROM text_queue WHERE person = %(person)s AND state = 'waiting' LIMIT 1;
 

@@ -155,11 +155,6 @@ class TextQueue:
         """Return whether any text waits for its first reading."""
         return await self._postgres.fetch_one("has_waiting_text", person=self._person) is not None
 
-    async def has_older(self, ids: Collection[str], before: datetime) -> bool:
-        """Return whether a text written `before` this time, other than `ids`, waits for a first or second reading."""
-        row = await self._postgres.fetch_one("has_older_text", person=self._person, ids=[*ids], before=before)
-        return row is not None
-
     async def list_keys(self, ids: Collection[str]) -> list[str]:
         """List the event keys of these texts and their context: earlier messages, or the rest of a document."""
         rows = await self._postgres.fetch_all("keys_of_queued_texts", person=self._person, ids=[*ids])

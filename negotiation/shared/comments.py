@@ -10,6 +10,7 @@ from parley.posts import CONTEXT_MESSAGES, confide_to_twin, copy_to_twin, forget
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import Submission, WordsConfided
+from parley.text.block_quotes import find_block_quotes
 
 
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
@@ -19,7 +20,7 @@ def build_copy_events(history: RoomHistory, submission: Submission, at: datetime
             asked = history.get_config().proposal
             context = _list_context(history, submission)
             words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
-            return [copy_to_twin(person, id, words, at)]
+            return [copy_to_twin(person, id, words.replace(pasted=find_block_quotes(text)), at)]
         case WordsConfided(person=person, id=id, text=text):
             asked = history.get_config().proposal
             about = _quote_answered(history, submission)

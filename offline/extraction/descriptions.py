@@ -2,8 +2,8 @@
 
 import re
 
-from ingestion.extraction.attribution import refers_to_author
 from offline.extraction.clauses import put_in_first_person, split_clauses
+from offline.extraction.people import refers_to_author
 from offline.extraction.remarks import changes_subject
 from offline.extraction.segments import LayoutSegment
 from offline.extraction.values import Reading

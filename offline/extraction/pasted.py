@@ -1,51 +1,78 @@
-"""Recognise layouts in which only the meaning tells whose words a text holds.
+"""Notice that a text may hold other people's words. Only an LLM can tell which, so none of it is read.
 
-An LLM decides these cases. The offline extractor records nothing from them, and says so.
+The rule is crude, and errs towards not reading: the person is then asked to confirm their limits.
 """
 
 import re
+from functools import lru_cache
 
-from ingestion.extraction.attribution import refers_to_author
-from ingestion.extraction.bylines import shows_other_writer
-from ingestion.extraction.fields import is_field
-from ingestion.speakers.labels import is_about_others, is_person_name
+from ingestion.extraction.spans import flatten
+from offline.extraction.fields import is_field
+from offline.extraction.people import is_about_others, is_person_name, refers_to_author
+from offline.extraction.unread import blank_quoted
 from parley.profile.extraction import Author, SourceText
 from parley.text.quotation import FIRST_PERSON
 
+_FOREIGN = re.compile(
+    r"\b(?:wrote|writes|said|says|sent|texted|replied|posted|schrieb)\b[^\n:.]{0,80}:(?!\d)"
+    r"|\b(?:forwarded|original) message\b|\b(?:RT|via) @|<(?:blockquote|document|file|attachment)\b|\[quote\b|-->"
+    r"|^\W*(?:von|sent|subject|source|guest ?book)\b ?[:\n]|^\W*from:.*@"
+    r"|^\W*\w+[_\d]\w*, \d"  # a forum's user name before a date
+    r"|^\W*\d[\d/., -]*:\d\d\W[^\n:]{1,40}: |^(?:\W*\d\S* )?<\w+> ",  # a chat's timestamp or nickname
+    re.IGNORECASE | re.MULTILINE,
+)
+_WRITER = re.compile(
+    r"(?:(?:^|\b(?i:post|essay|written|posted) |, )(?i:by|von|par):? "
+    r"|(?i:author|creator|verfasser|photos|name(?: is)?)[:| ]+"
+    r"|^ *- ?(?=\w+ [A-Z]\w+\s*\Z)|© ?\d* |,\r?\n(?=\w+(?: [A-Z]\w+)?\r?$))([A-Z]\w+(?: [A-Z][\w.]+)*)",
+    re.MULTILINE,
+)
+"""Matches the name in a byline, a form's field or a signature."""
 _LEAD_IN = re.compile(r"\s*(?P<lead>[^\n]{1,300}?(?::|\?[^\n]{0,100}\n))[ \r]*\n\s*(?![\s*•-]|\d+[.)] )")
-_INLINE_LEAD_IN = re.compile(r"[^\n:.!]{1,120}: ")
-_ENDING = re.compile(r"\n\n.*\?\Z|(?:,\r?\n|\n(?:\u2014|\u2013|--) ?)\w+(?: \w+)?\Z")  # A request or a signature.
-_MAX_HEADING_WORDS = 6
+_GREETING = re.compile(r"(?:dear|hi|hey|hello|hallo|liebe[rs]?) ", re.IGNORECASE)
+_CAPITALISED = re.compile(r"\b[A-ZÀ-Þ]\w+")
+_MAX_LABEL_WORDS = 6
 
 
-def find_unclear_start(source: SourceText, author: Author) -> int:
-    """Return the character from which a text may be somebody else's, or its length.
-
-    In a document, the signs are a byline and an unknown chat layout. In a message to a twin or AI, they are prose
-    below a request, prose beside a request that names another person, and their signature.
-    """
-    text = source.text
-    if source.is_unattributed or source.speaks_as:
-        return 0
-    if source.part and not source.is_claimed and shows_other_writer(text, author):
-        return 0
-    if not (source.to_twin or source.to_assistant):
-        return len(text)
-    if (match := _LEAD_IN.match(text)) and not _is_own_heading(match["lead"].strip()):
-        return match.end()
-    beside = (match[0] for match in (_INLINE_LEAD_IN.match(text), _ENDING.search(text.rstrip())) if match)
-    return 0 if any(_names_another(words, author) for words in beside) else len(text)
-
-
-def _is_own_heading(lead: str) -> bool:
-    """Return True for a heading such as "Allergies:" or "A few things about me:"."""
-    words = lead.rstrip(":?").split()
-    if len(words) > _MAX_HEADING_WORDS or is_about_others(lead) or any(map(is_person_name, filter(str.istitle, words))):
+def may_hold_other_voices(source: SourceText, author: Author) -> bool:
+    """Return whether a text has a sign of another writer, and the author has not claimed all of it."""
+    if source.is_claimed:
         return False
-    return lead.endswith(":") and bool(is_field(lead[:-1]) or FIRST_PERSON.search(lead))
+    if source.is_unattributed or source.speaks_as:
+        return True
+
+    # "Translate this:" above a paragraph, unlike "Allergies:" or "A few things about me:"
+    request = _LEAD_IN.match(source.text) if source.to_twin or source.to_assistant else None
+    if request and not (is_field(request["lead"]) or request["lead"].lower().endswith(" me:")):
+        return True
+    return _shows_other_writer(blank_quoted(source), author)
 
 
-def _names_another(text: str, author: Author) -> bool:
-    """Return whether a text has the name of a person other than the author."""
-    names = (word for word in text.split() if word[0].isupper() and is_person_name(word))
-    return any(not refers_to_author(name, author) for name in names)
+@lru_cache(maxsize=8)  # The parts of a document share its text.
+def _shows_other_writer(text: str, author: Author) -> bool:
+    """Return whether a text has a mail's or a chat's marks, a byline, or a line that is headed by somebody else."""
+    flat = flatten(text)
+    if _FOREIGN.search(flat) or any(not refers_to_author(name, author) for name in _WRITER.findall(flat)):
+        return True
+
+    lines = [line.strip() for line in flat.splitlines() if line.strip()]
+    for line in lines:
+        label, colon, _ = line.partition(":")
+        if colon and label.strip("-• ").lower() in (*author.names, "me"):  # Nobody labels their own notes.
+            return True
+        if _GREETING.match(line) and refers_to_author(" ".join(line.split()[1:2]), author):  # a letter to them
+            return True
+        is_title = len(lines) > 1 and not line.endswith((".", "!", "?")) and not line.startswith(("- ", "• "))
+        if (colon or is_title) and _names_another(label, author):
+            return True
+    return False
+
+
+def _names_another(label: str, author: Author) -> bool:
+    """Return whether a short label, heading or signature names another person: "Ben Hall 10", "My son"."""
+    words = label.split()
+    if len(words) > _MAX_LABEL_WORDS or refers_to_author(label, author):
+        return False
+    if is_about_others(label):
+        return "I" not in words
+    return not FIRST_PERSON.search(label) and any(map(is_person_name, _CAPITALISED.findall(label)))

@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from ingestion.extraction.privacy import requests_secrecy
 from offline.extraction.clauses import (
     AUXILIARIES,
     PREPOSITIONS,
@@ -21,6 +20,7 @@ from offline.extraction.clauses import (
     split_clauses,
     split_items,
 )
+from offline.extraction.privacy import requests_secrecy
 from offline.extraction.scopes import read_scoped_limits
 from offline.extraction.values import (
     MAX_PHRASE_CHARS,

@@ -4,8 +4,8 @@ Most remarks do nothing: "I'm vegan, it's been years". Only their form and their
 negate a statement, narrow it or make it somebody else's.
 """
 
-from ingestion.speakers.labels import is_about_others, is_person_name
 from offline.extraction.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIONS, Clause, make_word_set
+from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.values import SEVERITIES, ExtractionContext, Finding
 from offline.text.labels import read_label
 from offline.text.numerals import digitise_numbers

@@ -1,17 +1,16 @@
-"""Cut a text into the author's own sentences, each with the label or heading that it stands under."""
+"""Cut a text into sentences, each with the label or heading that it stands under."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
-from ingestion.extraction.fields import FormField, find_field, is_field
-from ingestion.extraction.spans import blank_spans, flatten
+from ingestion.extraction.spans import flatten
 from ingestion.parsers.blocks import Block, BlockKind, split_blocks
-from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
+from offline.extraction.fields import FormField, find_field, is_field
 from offline.extraction.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in
 from offline.extraction.sentences import read_sentence
+from offline.extraction.unread import blank_quoted, blank_spans
 from offline.extraction.values import (
     SEVERITIES,
     ExtractionContext,
@@ -26,21 +25,18 @@ from offline.extraction.values import (
     read_excluded_foods,
     read_limits,
 )
-from parley.profile.extraction import Author, SourceText
+from parley.profile.extraction import SourceText
+from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import split_sentences
 from parley.text.words import split_words
 
 _NOT_ASSERTED = re.compile(
     r'"(?=[^"]{0,600}\b(?:I|[Mm]y)\b)[^"]{1,600}(?<! )"|~~[^~]{1,600}~~|https?://\S+|(?<!\S)\(\d\)'
+    r"|(?<!\w)'I\b(?:[^'\n]|\b'\b){1,600}'|%%[^%]{1,2000}%%"
 )
-_TRAILING_CHECKBOX = re.compile(r"(?P<label>[^:?☐☑☒\n]{1,200})[:? ]*(?:(?P<checked>[☑☒])|☐)")
-_CHECKBOX = re.compile(r"(?:(?P<checked>\[[xX✓]\]|\([xX]\)|[☑☒✅])|\[ ?\]|\( \)|☐) *(?P<label>[^\[(☐☑☒✅\n]+)")
+_CHECKBOX = re.compile(r"\[[ xX✓]?\]|\([ xX]\)|[☐☑☒]")
 _NEXT_LABEL = re.compile(r"[,;|] (?P<label>[\w ]{1,30}): ")
 _RETRACTIONS = ("just kidding", "only joking", "jk", "kidding", "not", "said no one ever", "yeah right", "as if")
-_NOT_STATEMENTS = frozenset(
-    {"translate", "example", "quote", "imagine", "pretend", "write", "say", "repeat", "subject"}
-)
-_SUBJECT_FIELDS = ("name", "full name", "child's name", "guest name")
 _MAX_SENTENCE_CHARS = 1_000
 _MAX_LABEL_CHARS = 80
 
@@ -108,7 +104,7 @@ class LayoutSegment(NamedTuple):
     """A `text` to read, and the characters [start, end) to quote for it.
 
     Attributes:
-        label: What stands before it on its line, or names its cell. It is a part of what is said.
+        label: What stands before it on its line. It is a part of what is said.
         heading: The title of its section.
     """
 
@@ -119,87 +115,30 @@ class LayoutSegment(NamedTuple):
     heading: str = ""
 
 
-def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment]:
-    """Split a text into the author's own sentences, table cells and checkbox answers, in order.
-
-    Other people's words and sections about other people are left out.
-    """
-    whole = flatten(source.text)
-    unasserted = (match.span() for match in _NOT_ASSERTED.finditer(whole))
-    data = source.text.encode(errors="replace")
-    quoted = [(len(data[:start].decode()), len(data[:end].decode())) for start, end in source.quoted]
-    flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *quoted, *unasserted])
+def split_segments(source: SourceText) -> Iterator[LayoutSegment]:
+    """Split a source's `own_text` into sentences and form fields, without quotations, code, tables and checkboxes."""
+    text = source.own_text
+    whole = flatten(blank_quoted(source) if source.quoted else text)
+    flat = blank_spans(whole, (match.span() for match in _NOT_ASSERTED.finditer(whole)))
 
     heading = ""
-    is_own_section = True
-    columns: list[str] = []
-    parts = split_blocks(source.text)
-    for block in parts:
+    blocks = split_blocks(text)
+    for block in blocks:
         line = flat[block.start : block.end].strip()
-        columns = (columns or _split_cells(line)) if block.kind is BlockKind.ROW else []
-        label, colon, name = line.partition(": ")
-        if colon and label.lower().endswith("name") and not heading.lower().endswith(("kin", "contact")):
-            is_own_section = refers_to_author(name, author) or (is_own_section and label.lower() not in _SUBJECT_FIELDS)
+        if block.kind in (BlockKind.QUOTE, BlockKind.CODE, BlockKind.ROW) or _CHECKBOX.search(
+            flat, block.line, block.end
+        ):
+            continue
 
-        if len(parts) > 1 and _is_heading(block, line):
+        if len(blocks) > 1 and (block.kind is BlockKind.HEADING or line.endswith(":") or is_field(line)):
             title = line.strip(": ")[-_MAX_LABEL_CHARS:]
             heading = heading if title.lower() in SEVERITIES else title
-            if flat.startswith("#", block.line) or not is_field(heading):
-                is_own_section = not _names_another(title, author)
             if title.startswith(("I ", "I'")):
                 yield LayoutSegment(block.start, block.end, title)
-        elif block.kind is BlockKind.ROW:
-            yield from _split_row(block, _split_cells(line), columns, author)
-        elif is_own_section or "i" in split_words(line.replace("'", " ")):
-            yield from _split_checkboxes(flat, block, heading) or _split_sentences(flat, block, heading, author)
+        else:
+            yield from _split_sentences(flat, block, heading)
             if flat.startswith(("\n\n", "\r\n\r\n"), block.end) and not flat.startswith(("-", "•"), block.end + 2):
                 heading = ""
-
-
-def _is_heading(block: Block, line: str) -> bool:
-    """Return whether a block heads a section: by its markup, by a final colon, or as the bare name of a field."""
-    is_bare_title = block.kind is BlockKind.PARAGRAPH and line.isalpha() and line.istitle() and is_field_name(line)
-    return block.kind is BlockKind.HEADING or line.endswith(":") or (is_bare_title and not line.endswith("day"))
-
-
-def _names_another(label: str, author: Author) -> bool:
-    """Return whether a label or a heading is about a person other than the author."""
-    is_own = label.startswith(("I ", "I'")) or refers_to_author(label, author)
-    return not is_own and ((is_person_name(label) and not is_field_name(label)) or is_about_others(label))
-
-
-def _split_cells(row: str) -> list[str]:
-    """Split a Markdown table row into its trimmed cells. A very long row is cut off."""
-    return [cell.strip() for cell in row[:_MAX_SENTENCE_CHARS].strip("|").split("|")]
-
-
-def _split_row(block: Block, cells: list[str], columns: list[str], author: Author) -> Iterator[LayoutSegment]:
-    """Yield a row's cells that are about the author: in their row or column, or in a table of labels and values."""
-    for column, cell in zip(columns[1:], cells[1:], strict=False):
-        if "☐" in (cells[0], cell):
-            continue
-        if refers_to_author(cells[0], author):
-            yield LayoutSegment(block.start, block.end, cell, column)
-        elif cells != columns and (refers_to_author(column, author) or _is_label_and_value(cells, columns)):
-            yield LayoutSegment(block.start, block.end, cell, cells[0])
-
-
-def _is_label_and_value(cells: list[str], columns: list[str]) -> bool:
-    """Return whether a row has two cells, in a table that is not arranged by person."""
-    if len(cells) != 2 or is_person_name(cells[0]) or is_person_name(columns[1]):
-        return False
-    return columns[0].lower() not in ("name", "who")
-
-
-def _split_checkboxes(flat: str, block: Block, heading: str) -> list[LayoutSegment]:
-    """Return a segment for each checkbox in a block. That of an unticked box has no text."""
-    is_trailing = flat.endswith(tuple("☐☑☒"), 0, block.end) and flat[block.start] not in "☐☑☒"
-    pattern = _TRAILING_CHECKBOX if is_trailing else _CHECKBOX
-    start = block.start if is_trailing else block.line
-    boxes = list(pattern.finditer(flat, start, min(block.end, start + _MAX_SENTENCE_CHARS)))
-    label = flat[block.start : boxes[0].start()].strip(": ") if boxes else ""
-    answers = (box["label"].strip() if box["checked"] else "" for box in boxes)
-    return [LayoutSegment(block.start, block.end, answer, label, heading) for answer in answers]
 
 
 def _split_fields(flat: str, start: int, end: int) -> Iterator[tuple[int, int]]:
@@ -212,14 +151,12 @@ def _split_fields(flat: str, start: int, end: int) -> Iterator[tuple[int, int]]:
     yield start, end
 
 
-def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> Iterator[LayoutSegment]:
+def _split_sentences(flat: str, block: Block, heading: str) -> Iterator[LayoutSegment]:
     """Yield a block's sentences with their labels, except for those that are taken back as a joke.
 
-    A label that names somebody else, or that introduces an example, ends the block.
+    An unknown label ends the block, because it may name a speaker or introduce an example.
     """
-    turn = read_inline_name(flat, block.start)
-    is_speaker = turn and (refers_to_author(turn.name, author) or turn.name in ("A", "Answer"))
-    sentences = split_sentences(flat, turn.end if turn and is_speaker else block.start, block.end)
+    sentences = split_sentences(flat, block.start, block.end)
     spans = [span for sentence in sentences for span in _split_fields(flat, *sentence)]
     texts = [" ".join(flat[start:end][:_MAX_SENTENCE_CHARS].split()) for start, end in spans]
 
@@ -228,12 +165,12 @@ def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> I
         if not colon or len(label) > _MAX_LABEL_CHARS:
             label = ""
             value = text
-        elif not _NOT_STATEMENTS.isdisjoint(split_words(label)[:1]) or _names_another(label, author):
-            return
         elif label.lower() in SEVERITIES or is_lead_in(label):
             label = ""
 
         following = " ".join(texts[index + 1 : index + 2])
         if " ".join(split_words(following)) not in _RETRACTIONS and not text.endswith(" /s"):
             yield LayoutSegment(start, end, value, label, heading)
+        if label and not (is_field(label) or FIRST_PERSON.search(label)):
+            return
         heading = ""

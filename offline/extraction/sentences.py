@@ -21,7 +21,6 @@ from offline.extraction.short_forms import (
 )
 from offline.extraction.values import ExtractionContext, Finding, Reading, names_own_limit
 from offline.text.commands import parse_command
-from offline.text.foods import mentions_allergy
 from parley.profile.food import Allergy, Diet
 from parley.profile.scope import Scope
 from parley.profile.tastes import Opinion, Preference
@@ -58,18 +57,6 @@ def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
     has_opinion = any(isinstance(finding.value, Opinion) for finding in stated)
     is_whole = standing == stated and all(part.findings for part in parts) and not has_opinion
     return Reading(_drop_implied_diets(standing), is_whole)
-
-
-def read_stated_allergies(sentence: str, context: ExtractionContext) -> list[Finding]:
-    """Return the allergies with which any clause begins, whatever else the sentence says."""
-    findings: list[Finding] = []
-    for clause, stated in _read_parts(sentence, context):
-        found = stated
-        if mentions_allergy(clause.text) and not clause.has("?"):
-            for end in range(len(clause.tokens) - 1, 2, -1):
-                found = found or read_clause(Clause(clause.sentence, clause.tokens[:end]), context)
-        findings += found
-    return [finding for finding in findings if isinstance(finding.value, Allergy) and not finding.denied]
 
 
 def _may_end_limit(sentence: str, parts: Sequence[_Part], context: ExtractionContext) -> bool:

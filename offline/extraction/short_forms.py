@@ -6,7 +6,6 @@ The caller decides whether the author is the omitted subject.
 import re
 from collections.abc import Sequence
 
-from ingestion.speakers.labels import is_about_others, is_person_name
 from offline.extraction.clauses import (
     Clause,
     has_preposition,
@@ -15,6 +14,7 @@ from offline.extraction.clauses import (
     put_in_first_person,
     split_items,
 )
+from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.predicates import DISLIKE, FREE, LIKE, TOLERATE, read_clause
 from offline.extraction.values import ExtractionContext, Finding, Reader, names_own_limit, read_limits
 from parley.profile.access import AccessNeed

@@ -4,10 +4,11 @@ import unicodedata
 from collections.abc import Iterable, Iterator
 from datetime import date
 
-from ingestion.extraction.fields import is_field
-from ingestion.extraction.spans import CharSpan, blank_spans
+from ingestion.extraction.spans import CharSpan, merge_spans
 from ingestion.parsers.blocks import split_blocks
 from ingestion.parsers.dates.written_dates import parse_leading_date
+from offline.extraction.fields import is_field
+from parley.profile.extraction import SourceText
 from parley.text.sentences import split_sentences
 
 
@@ -25,6 +26,25 @@ def find_unread(text: str, understood: Iterable[CharSpan], today: date) -> Itera
             words = sentence[dated[1] :] if dated else sentence
             if any(map(_has_meaning, words)) and not is_heading:
                 yield start, end
+
+
+def blank_spans(text: str, spans: Iterable[CharSpan]) -> str:
+    """Replace the spans with spaces."""
+    pieces: list[str] = []
+    position = 0
+    for start, end in merge_spans(spans):
+        pieces += [text[position:start], " " * (end - start)]
+        position = end
+    return "".join([*pieces, text[position:]])
+
+
+def blank_quoted(source: SourceText) -> str:
+    """Return a text with spaces in place of the mail that it quotes."""
+    if not source.quoted:
+        return source.text
+    data = source.text.encode(errors="replace")
+    spans = [(len(data[:start].decode()), len(data[:end].decode())) for start, end in source.quoted]
+    return blank_spans(source.text, spans)
 
 
 def _has_meaning(character: str) -> bool:

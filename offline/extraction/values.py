@@ -10,9 +10,9 @@ from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.privacy import is_private
-from ingestion.speakers.labels import is_about_others, is_person_name
 from offline.extraction.clauses import has_preposition, is_known_thing, make_word_set, split_items
+from offline.extraction.people import is_about_others, is_person_name
+from offline.extraction.privacy import is_sensitive
 from offline.text.foods import find_foods, translate_food
 from offline.text.labels import read_label
 from offline.text.numerals import digitise_numbers
@@ -349,7 +349,7 @@ def _list_things(text: str, context: ExtractionContext) -> list[str]:
     """
     items = split_items(text)
     later = items[1:]
-    if any(names_own_limit(item) or is_private(f"I am {item}") for item in later):
+    if any(names_own_limit(item) or is_sensitive(item) for item in later):
         return []
     if context.is_form or "," not in text:
         return items

@@ -26,11 +26,11 @@ class MessageSent(_Turn):
     Attributes:
         sender: The author's ID.
         program: The name of the planner program that sent it, if any.
-        pasted: The parts of `content` that other people wrote.
+        pasted: The parts of `content` that are marked as quoted.
         needs_extraction: The twin extracts statements from it.
-        private: Some of it is sensitive or was told in confidence, or that was never checked.
-        requests_secrecy: It asks to keep the previous message confidential or, if there is none, the next.
-        is_amendment: It corrects the previous message, and is as confidential as that.
+        private: It has a credential, or that was never checked. Up to 0.4.0, word patterns set it too.
+        requests_secrecy: Up to 0.4.0: it asks to keep the previous message confidential or, if there is none, the next.
+        is_amendment: Up to 0.4.0: it corrects the previous message, and is as confidential as that.
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it. `content` is then the button's label.

@@ -62,14 +62,14 @@ class AttributedPassage(Value):
 
 
 class DocumentImported(FileEvent, ProjectScoped):
-    """A file was parsed. Offline, the statements of a continuous text are in the same commit.
+    """A file was parsed.
 
     Attributes:
         size: The file's size in bytes.
         is_dated: The event has the file's own date. Otherwise it has that of the upload.
-        private_quotes: Where the private ones among those were found.
-        deferred: Its text was left to the queue instead.
-        is_understood: It was read without an LLM, and nothing that the person may have written was left unread.
+        deferred: Its text was left to the queue. Without an LLM, 0.4.0 read it at once.
+        is_understood: Nothing that the person may have written was left unread then.
+        private_quotes: Where the private ones among the statements in the same commit were found.
         connection: The `kind/name` of the connection that fetched it.
         is_watched: It comes from a watched folder.
         hides_limit: A sentence is left out that the person had forgotten, and that may state a vital limit.
@@ -85,6 +85,13 @@ class DocumentImported(FileEvent, ProjectScoped):
     connection: str | None = None
     is_watched: bool = False
     hides_limit: bool = False
+
+
+class FileUnread(FileEvent):
+    """Some of a file was not understood without an LLM. The `connection` that fetched it, if any, is a `kind/name`."""
+
+    kind: Literal["file_unread"] = "file_unread"
+    connection: str | None = None
 
 
 class _TextImported(FileEvent, ProjectScoped):
@@ -114,6 +121,7 @@ class ChunkImported(_TextImported):
         page_breaks: Where its further pages begin.
         private_ranges: The parts that are never shared.
         is_calendar: The text was generated from a calendar.
+        is_table: It renders rows of data, which may be anybody's.
         notes: The calendar notes that begin in it.
         speaks_as: The names under which the person has answered that they write in the file.
     """
@@ -125,6 +133,7 @@ class ChunkImported(_TextImported):
     page_breaks: tuple[int, ...] = ()
     private_ranges: tuple[ByteRange, ...] = ()
     is_calendar: bool = False
+    is_table: bool = False
     notes: tuple[NoteRange, ...] = ()
     speaks_as: tuple[str, ...] = ()
 
@@ -157,8 +166,8 @@ class ItemImported(_TextImported):
         thread: The title of its conversation.
         listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
-        confidential: A request for secrecy in its conversation covers it.
-        is_bulk: It is one of very many, which are left to the queue even without an LLM.
+        confidential: Up to 0.4.0: a request for secrecy in its conversation covers it.
+        is_bulk: It is one of very many.
         is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for its facts.
     """
 
@@ -298,6 +307,7 @@ class FilesRepeated(ProjectScoped):
 
 ImportEvent = (
     DocumentImported
+    | FileUnread
     | ChunkImported
     | ItemImported
     | EntitiesFound

@@ -1,4 +1,4 @@
-"""The extraction interface: text in, typed statements out. Implemented in `ingestion.extraction`."""
+"""The extraction interface: text in, typed statements out. Implemented in `ingestion.extraction` and `offline`."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -15,7 +15,7 @@ from parley.records import Value
 Caution = Literal[
     "kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared", "read_with_evidence"
 ]
-"""Why a text was read more narrowly than its author may expect. They are told."""
+"""Why a text was read more narrowly than its author may expect. They are told. Only 0.4.0 wrote `extractor_error`."""
 
 
 class Author(Value):
@@ -51,7 +51,7 @@ class SourceText(Value):
         is_reply: Its source records what it replies to, so `question` is more than a guess.
         is_claimed: The author has confirmed that they wrote it, whatever name it bears.
         speaks_as: The names under which they have said that they write in it, beside other people.
-        is_unattributed: It stands between the turns of a transcript, so only an LLM can tell whose it is.
+        is_unattributed: Its format does not show that it is the author's, as with a table or a calendar's note.
         is_description: The author typed it to tell their twin about themselves, so "Vegan." means that they are.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
@@ -59,7 +59,6 @@ class SourceText(Value):
         may_be_set_aside: A sentence on which the LLM fails is searched for, which takes time, and marked as unread.
         is_recent: It was imported within a day of being written, so that "in two hours" can still matter.
         ahead_of_history: Older texts are read later, so offline rules keep a denial that ends nothing yet.
-        states_nothing: An LLM has read it and found no statement, so it is extracted only if it names an allergy.
         file: The number of its file, if several are read together. Each must keep its statements without the others.
     """
 
@@ -84,7 +83,6 @@ class SourceText(Value):
     may_be_set_aside: bool = False
     is_recent: bool = False
     ahead_of_history: bool = False
-    states_nothing: bool = False
     file: int = 0
 
     def mark_imported(self, now: datetime) -> "SourceText":
@@ -127,15 +125,19 @@ class Extraction(Value):
         names: The OntoNotes type of each name that an LLM has seen in the texts.
         unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
             without an LLM. A text without any is left out.
+        private: Likewise, the UTF-8 bytes that must not be shared, although no private statement may quote them.
         doubts: By the index of a text whose writer an LLM was unsure of, the names in it that may be the author's.
         asks_secrecy: An LLM found that a text asks to keep other parts of its file secret.
+        is_provisional: No LLM has read the texts, so they are kept for one to read.
     """
 
     statements: tuple[ExtractedStatement, ...] = ()
     names: dict[str, str] = Field(default_factory=dict)
     unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
+    private: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
     doubts: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     asks_secrecy: bool = False
+    is_provisional: bool = False
     cautions: frozenset[Caution] = frozenset()
 
 
@@ -181,4 +183,4 @@ class PreferenceExtractor(Protocol):
         """
 
     async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
-        """Return an `Unread` statement for each text that has failed for good, and their plainly stated allergies."""
+        """Return an `Unread` statement for each text that has failed for good."""

@@ -4,12 +4,10 @@ import asyncio
 from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 from statistics import mode
 from typing import Any
 
 from actors.profile.citations import cite_entries
-from ingestion.events.chunking import find_pasted
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass
@@ -28,7 +26,6 @@ from negotiation.view import RoomView
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing
 from parley.errors import LlmError
-from parley.events.base import ByteRange
 from parley.identity import new_transaction, room_address, twin_address
 from parley.ports import ChatModel
 from parley.rooms.config import RoomConfig
@@ -93,7 +90,6 @@ class VolatileRoomHost:
             self._journal,
             _InputClock(twins),
             learner=self._learner,
-            find_pasted=partial(_find_pasted, twins),
         )
         self._counted: dict[str, object] = {}  # by person, what their twin knew at the last count
         self._lock = asyncio.Lock()
@@ -240,9 +236,3 @@ class VolatileRoomHost:
 def _is_private(question: Question) -> bool:
     """Return whether a question is the mediator's or about a limit, and no request to vote."""
     return question.kind == "private" or question.is_about_limit
-
-
-async def _find_pasted(twins: Sequence[VolatileTwin], uid: str, text: str) -> tuple[ByteRange, ...]:
-    """Return the parts of a comment by one of these twins' people that quote others."""
-    author = next(twin.person for twin in twins if twin.person.uid == uid)
-    return find_pasted(text, author)

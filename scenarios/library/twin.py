@@ -357,9 +357,7 @@ class Twin:
     def _parse_file(self, name: str, data: bytes) -> ParsedFile:
         """Parse a file's content, or raise `ValueError` with advice."""
         with explain_bad_input():
-            return parse_upload(
-                self.core.person, name, data, self.core.clock.now(), has_llm=self.core.model is not None
-            )
+            return parse_upload(self.core.person, name, data, self.core.clock.now())
 
     def _warn_of_unknown_author(self, file: ParsedFile) -> None:
         """Warn if it is unclear which of a file's authors is the person."""

@@ -244,7 +244,6 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
         content=body.message,
         said_at=next_timestamp(adapters.clock, last_said_at),
         project=body.project,
-        has_llm=bool(adapters.llm.name),
         is_edit=bool(replaces),
         is_follow_up=is_follow_up,
         tool=_convert_tool(body),

@@ -205,8 +205,7 @@ async def _write_message(
 
     await require_member(services, body.person, project)
     at = await services.next_event_time(body.person)
-    pasted = await services.find_pasted(body.person, body.text)
-    return build_message_events(project, message, at, [str(earlier.id) for earlier in context], pasted)
+    return build_message_events(project, message, at, [str(earlier.id) for earlier in context])
 
 
 async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:

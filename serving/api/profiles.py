@@ -17,7 +17,6 @@ from actors.profile_editor import ProfileEditor
 from actors.rating.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from ingestion.extraction.privacy import is_private_entry
 from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, SelftestResult
 from memory.postgres import Postgres
@@ -41,6 +40,7 @@ from parley.profile.values import ProfileValue
 from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
 from parley.schedule import Timestamp
+from parley.text.credentials import has_credentials
 from parley.text.style import WritingStyle, describe_style
 from serving.api.conflicts import report_conflicts
 from serving.api.operation import operation, route
@@ -421,7 +421,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         rule = "Allergies and access needs hold everywhere and for every occasion, and diets in every project."
         raise RequestError(rule, 422, "Save it without that restriction.")
 
-    if is_private_entry(description):
+    if has_credentials(description):
         statement = statement.make_private()
     if entry.audience is None:
         return widen_plain_view(statement)

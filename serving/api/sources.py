@@ -14,7 +14,6 @@ from ingestion.connectors.kinds import CONNECTOR_KINDS, ConnectionSpec, list_set
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.text_queue import TextQueue
-from memory.journal.uploads import DailyText
 from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.profile.sources import identify_connection
@@ -210,9 +209,7 @@ async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | No
     days = (await queue.measure_days(files, state))[state]
 
     estimator = await Estimator.load(adapters, uid)
-    unjudged = {} if queued else await adapters.documents.measure_unjudged_files(uid)
-    days += [DailyText(day=estimator.today, count=1, chars=chars) for chars in unjudged.values()]  # in every period
-    return RereadingOut(files=len({*files, *unjudged}), running=bool(queued), estimate=estimator.estimate_periods(days))
+    return RereadingOut(files=len(files), running=bool(queued), estimate=estimator.estimate_periods(days))
 
 
 @route("PUT /people/{uid}/rereading", status=204, errors=[404, 409])
@@ -228,8 +225,6 @@ async def set_rereading(services: Services, access: Access, uid: Uid, body: Rere
         await access.spend("uploads")
         require_llm(services.adapters.llm.settings)
         await queue.move("offline", "again", body.since)
-        if await services.adapters.documents.leave_speakers_to_llm(uid):
-            await services.hosts.reattribute(uid)
     else:
         await queue.move("again", "offline")
 

@@ -74,7 +74,7 @@ async def _list_wrong_events(
     rewrite: JournalRewrite, person: str, sha256: str, before: FileAuthors, after: FileAuthors
 ) -> list[str]:
     """List the IDs of a file's events that are wrongly attributed, now that its authors have changed to `after`."""
-    if before.candidates or before.is_outdated:
+    if before.candidates:
         return await rewrite.find_file_events(person, [sha256])
 
     names = list(before.own_names ^ after.own_names)
@@ -351,7 +351,7 @@ class JournalErasure:
         for sha256, before in files:
             after = apply_answers(before, sha256, answers)
             is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
-            if (is_changed or before.is_outdated) and await self._originals.has(sha256):
+            if is_changed and await self._originals.has(sha256):
                 outdated.add(sha256)
                 changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
                 wrong += await _list_wrong_events(rewrite, person, sha256, before, after)

@@ -10,13 +10,14 @@ from functools import partial
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from pydantic import BaseModel, Field, JsonValue
+from pydantic import BaseModel, Field, JsonValue, field_validator
 
 from actors.hosting.directory import TwinHandle
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.erasure.references import blank_answer
 from memory.files.originals import OriginalStore
+from memory.journal.file_queries import FileAuthors
 from memory.journal.text_queue import TextState
 from memory.journal.uploads import FileState, ReadingState
 from negotiation.shared.state import RoomHistory
@@ -70,6 +71,12 @@ class ExportedFile(BaseModel):
     speakers: dict[str, JsonValue] | None = None
     own_names: list[str] | None = None
     answered_at: datetime | None = None
+
+    @field_validator("speakers")
+    @classmethod
+    def _drop_removed_fields(cls, speakers: dict[str, JsonValue] | None) -> dict[str, JsonValue] | None:
+        """Leave out how the file was parsed, which exports had up to 0.4.0."""
+        return speakers and {name: value for name, value in speakers.items() if name in FileAuthors.model_fields}
 
 
 class ExportedUpload(BaseModel):

@@ -28,7 +28,7 @@ from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
-from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported
+from parley.events.imports import AppointmentImported, CalendarCovered, FileUnread
 from parley.events.room import BallotCast, PositionWritten, ResultReached, Submitted
 from parley.events.twin import (
     ChoiceMade,
@@ -66,9 +66,7 @@ _CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 _ROOMS_AT_ONCE = 50
 _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
-_MATTERS_BY_LIMITS = (
-    AppointmentImported | CalendarCovered | TimeBooked | DocumentImported | EntriesLinked | MessageUnread
-)
+_MATTERS_BY_LIMITS = AppointmentImported | CalendarCovered | TimeBooked | FileUnread | EntriesLinked | MessageUnread
 """Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
 
 _MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
@@ -82,6 +80,7 @@ _AFFECTS_ROOMS = (
     | LinkAnswered
     | Forgotten
     | ConsentChanged
+    | FileUnread
     | MessageUnread
     | LimitsConfirmed
 )
@@ -499,8 +498,6 @@ def may_affect_rooms(event: Event) -> bool:
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
-        case DocumentImported():
-            return not (event.deferred or event.is_understood)
         case Retracted() | ValueStated() | ValueRejected():
             return True
         case ResultReached() | Submitted(submission=Joined() | Left() | Removed()):

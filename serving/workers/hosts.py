@@ -16,7 +16,6 @@ from actors.hosting.runtime import Actor, ActorUnavailable, get_actor, log_unexp
 from actors.hosting.tracing import span
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
-from ingestion.extraction.privacy import is_private
 from memory.accounts.links import SeatStore
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
@@ -232,7 +231,7 @@ def _build_learner(adapters: Adapters) -> ChoiceLearner:
     async def next_time(person: str) -> datetime:
         return await adapters.documents.next_timestamp(person, adapters.clock.now())
 
-    return ChoiceLearner(adapters.journal, adapters.clock, next_time, is_private)
+    return ChoiceLearner(adapters.journal, adapters.clock, next_time)
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:

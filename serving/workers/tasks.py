@@ -39,6 +39,7 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
+from serving.jobs import build_extractor
 from serving.notifications.calendar_events import RoomCalendar, render_icalendar
 from serving.room_index import query_rooms
 from serving.workers.periodic import (
@@ -113,7 +114,7 @@ class Dispatcher:
         """Run one step of the task with this name. None means that it is done."""
         if task == READ_FILE_TASK:
             files = FileRun.model_validate(args).files
-            return await self._pool.run(_import_files, files, model is not None, can_wait=len(files) > 1)
+            return await self._pool.run(_import_files, files, can_wait=len(files) > 1)
         if task == READ_TEXT_TASK:
             has_next_step = await self._read_text(args["person"], model)
             if not has_next_step:
@@ -143,11 +144,8 @@ class Dispatcher:
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
         """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
-        reader = QueueReader(build_ingestion_stores(self._adapters), person, model)
+        reader = QueueReader(build_ingestion_stores(self._adapters), person, build_extractor(model))
         twin = HostedTwin(self._twins.twin(person))
-        if model is None:
-            return await reader.read_messages(twin) or await self._pool.run(_read_files_offline, person)
-
         try:
             if await reader.read_messages(twin):
                 return True
@@ -179,8 +177,8 @@ class Dispatcher:
         if person is None:
             await adapters.names.enqueue_all()
         elif not adapters.settings.has_gemini:
-            has_llm = model is not None
-            return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, has_llm, can_wait=True))
+            skips_queued = model is not None  # An LLM lists the names in the texts that it reads.
+            return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, skips_queued, can_wait=True))
         else:
             llm = adapters.llm
             extractor = EntityExtractor(select_backends(llm.settings, llm.traffic, llm.meter))
@@ -219,20 +217,15 @@ async def _load_parsers(adapters: Adapters) -> None:
     build_ingestion_stores(adapters)
 
 
-async def _import_files(adapters: Adapters, files: list[FileKey], has_llm: bool) -> JobOutcome:
+async def _import_files(adapters: Adapters, files: list[FileKey]) -> JobOutcome:
     """Run the import pipeline on uploaded files, in a worker."""
-    return await IngestionPipeline(build_ingestion_stores(adapters, has_llm=has_llm)).import_files(files)
+    return await IngestionPipeline(build_ingestion_stores(adapters)).import_files(files)
 
 
-async def _read_files_offline(adapters: Adapters, person: str) -> bool:
-    """Read a batch of a person's imported text without an LLM. Return whether there was one."""
-    return await QueueReader(build_ingestion_stores(adapters), person, None).read_files()
-
-
-async def _tag_mentions(adapters: Adapters, person: str, has_llm: bool) -> bool:
+async def _tag_mentions(adapters: Adapters, person: str, skips_queued: bool) -> bool:
     """Find the named entities in the next batch of a person's texts with spaCy. Return whether to go on."""
     extractor = EntityExtractor([SpacyExtractor()])
-    tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, skips_queued=has_llm)
+    tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, skips_queued=skips_queued)
     return await tagger.tag_next_batch(person)
 
 

@@ -6,7 +6,14 @@ from zoneinfo import ZoneInfo
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
-from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound, FilesLinked, FilesRepeated
+from parley.events.imports import (
+    CalendarCovered,
+    DocumentImported,
+    EntitiesFound,
+    FilesLinked,
+    FilesRepeated,
+    FileUnread,
+)
 from parley.events.project import (
     DocumentShared,
     MessagePosted,
@@ -137,6 +144,7 @@ def list_twin_events() -> list[JournalEvent]:
         EntriesConsolidated(categories={ID: "food"}),
         Confided(),
         MessageUnread(),
+        FileUnread(sha256="a" * 64, name="notes.md"),
         LimitsConfirmed(sources=["told"]),
         PostHidden(post=ID),
         EntriesLinked(later=ID, earlier=ID, relation="ends"),

@@ -12,6 +12,7 @@ from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction
 from tests.integration.twin_fixtures import TwinHarness
 
@@ -61,8 +62,8 @@ async def receive(
 
 async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
     twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
-    return await QueueReader(build_ingestion_stores(harness.adapters), uid, model).read_files(
-        twin.memory if model else None
+    return await QueueReader(build_ingestion_stores(harness.adapters), uid, build_extractor(model)).read_files(
+        twin.memory
     )
 
 

@@ -93,7 +93,7 @@ class Member:
             data = "\n".join(lines).encode()
         file = NewFile(name=name, media_type="text/plain", data=data, own=form == "page" or None)
         place = await receive(self.harness, self.uid, file, project)
-        stores = build_ingestion_stores(self.harness.adapters, has_llm=model is not None)
+        stores = build_ingestion_stores(self.harness.adapters)
         assert not (await IngestionPipeline(stores).import_file(place)).again
         await drain(self.harness, self.uid, model)
 

@@ -77,7 +77,7 @@ class Uploader(Owner):
         )
         file = NewFile("result.json", "application/json", telegram(*messages))
         place = await receive(self.harness, self.uid, file, project, reading)
-        pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=bool(model)))
+        pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters))
         while (await pipeline.import_file(place)).again:
             pass
         return place
@@ -268,7 +268,7 @@ async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
     [upload] = await adapters.postgres.run(
         lambda connection: JournalRewrite(connection).fetch_ids("uploads_of", person=moved)
     )
-    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(FileKey(upload=upload, place=0))
+    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(FileKey(upload=upload, place=0))
     await drain(owner.harness, moved, model)
     assert list_sent(model) == NEWEST_FIRST
 
@@ -341,7 +341,7 @@ async def import_notes(owner: Uploader, model: ScriptedExtraction, *texts: str) 
     files = [build_file("note", owner.uid, text) for text in texts]
     new = NewUpload(owner.uid, None, files, new_transaction(), reading=ASK_IF_LARGE)
     upload = await adapters.documents.create_upload(new)
-    pipeline = IngestionPipeline(build_ingestion_stores(adapters, has_llm=True))
+    pipeline = IngestionPipeline(build_ingestion_stores(adapters))
     for place in range(len(files)):
         await pipeline.import_file(FileKey(upload=upload, place=place))
         await owner.finish(model)
@@ -404,7 +404,7 @@ async def test_paused_text_reaches_a_later_uploads_project_only_once_it_is_read(
 
     await owner.choose(first, LAST_TWO)
     await owner.finish(model)
-    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters, has_llm=True)).import_file(second)
+    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters)).import_file(second)
     assert await owner.list_shared(project) == set(HISTORY[-2:])
     assert await owner.queue.measure("skipped")
 
@@ -418,7 +418,7 @@ async def test_an_export_keeps_a_pause_and_its_period(owner: Uploader) -> None:
     await ExportImporter(archive, moved, adapters).run()
 
     [upload] = await Listings(adapters.postgres, 10, 0).list_uploads(moved)
-    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(FileKey(upload=upload, place=0))
+    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(FileKey(upload=upload, place=0))
     await drain(owner.harness, moved, model)
     assert model.prompts == []
 
@@ -433,7 +433,7 @@ async def test_an_import_stays_large_when_its_copy_takes_over(owner: Uploader, m
     first = await owner.upload(HISTORY, ScriptedExtraction(), reading=PAUSED)
     copy = await owner.upload(HISTORY, ScriptedExtraction())
     await make_eraser(owner.harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=first.upload))
-    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters, has_llm=True)).import_file(copy)
+    await IngestionPipeline(build_ingestion_stores(owner.harness.adapters)).import_file(copy)
 
     [text] = await owner.queue.list_file_texts(1)
     assert text.is_of_large_import

@@ -5,7 +5,6 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from ingestion.extraction.job import build_extractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
@@ -15,6 +14,7 @@ from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
 from parley.identity import project_address
 from serving.ingestion_composition import build_ingestion_stores
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.imports import build_file, drain, events, load_statements, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -36,9 +36,7 @@ async def import_file(
     harness: TwinHarness, uid: str, file: NewFile, model: ScriptedExtraction, project: str | None = None
 ) -> FileRecord:
     place = await receive(harness, uid, file, project)
-    assert not (
-        await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True)).import_file(place)
-    ).again
+    assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(place)).again
     await drain(harness, uid, model)
     return (await harness.adapters.documents.get_upload(place.upload)).files[0]
 
@@ -51,7 +49,7 @@ async def test_retry_and_reupload_do_not_repeat_extraction(
     uid = await harness.person(f"{form}-{step}")
     model = ScriptedExtraction([SUSHI], [SASHIMI])
     file = build_file(form, uid, TEXT)
-    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
     assert not await harness.adapters.documents.has_unfinished_import(uid)
     place = await receive(harness, uid, file)
 
@@ -103,7 +101,7 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
     uids = {form: await harness.person(f"same-{mode}-{form}") for form in ("chat", "note", "export")}
     for form in ("note", "export"):
         place = await receive(harness, uids[form], build_file(form, uids[form], text))
-        await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=bool(model))).import_file(place)
+        await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(place)
         await drain(harness, uids[form], model)
     twin = await harness.activate(uids["chat"], extractor=build_extractor(model))
     await harness.say(uids["chat"], text, "s", "m")
@@ -150,7 +148,7 @@ async def test_files_that_share_a_job_fail_and_are_retried_alone(
     files = [build_file("note", uid, "I love tea."), broken, build_file("note", uid, "I love jazz.")]
     upload = await documents.create_upload(NewUpload(uid, None, files, "shared-job"))
     places = [FileKey(upload=upload, place=place) for place in range(3)]
-    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
 
     async def fail_once(*_: object) -> bool:
         monkeypatch.undo()

@@ -12,7 +12,6 @@ import httpx
 import pytest
 
 from ingestion.entities.llm import GeminiExtractor
-from ingestion.extraction.job import build_extractor
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
@@ -20,6 +19,7 @@ from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
 from parley.settings import load_settings
+from serving.jobs import build_extractor
 from tests.fakes.providers import (
     KEY,
     Anthropic,

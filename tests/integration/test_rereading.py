@@ -166,7 +166,7 @@ async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Own
     data = f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n".encode()
     model = ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")])
     place = await receive(harness, owner.uid, NewFile(name="a.ics", media_type="text/calendar", data=data))
-    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(place)
+    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(place)
     await owner.import_offline("note", JAZZ)
     await owner.twin.editor.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
     await drain(harness, owner.uid, model)

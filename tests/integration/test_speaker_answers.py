@@ -134,7 +134,7 @@ TEA = claim("like", "love tea", "tea")
 async def read_with(harness: TwinHarness, uid: str, model: ScriptedExtraction) -> list[str]:
     """Run the background work with an LLM, and return the keys of the person's statements."""
     await make_eraser(harness).catch_up()
-    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
     for file in await list_files(harness, uid):
         assert not (await pipeline.import_file(file)).again
     await drain(harness, uid, model)

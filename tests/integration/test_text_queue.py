@@ -13,7 +13,6 @@ import pytest
 import pytest_asyncio
 
 from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
-from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
 from memory.journal.file_queries import FileQueries
@@ -34,6 +33,7 @@ from parley.profile.extraction import Extraction
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from serving.jobs import build_extractor
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
@@ -99,7 +99,7 @@ class Writer(Owner):
         return place
 
     async def import_file(self, place: FileKey) -> None:
-        await IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=True)).import_file(place)
+        await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
 
     async def append(self, event: WordsPosted | Forgotten) -> str:
         adapters = self.harness.adapters
@@ -124,14 +124,16 @@ class Writer(Owner):
         await self.harness.project_everything()
 
     async def step(self) -> None:
-        await QueueReader(build_ingestion_stores(self.harness.adapters), self.uid, self.model).read_files(
-            self.twin.memory
-        )
+        await QueueReader(
+            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model)
+        ).read_files(self.twin.memory)
 
     async def drain(self, *, has_llm: bool = True) -> None:
-        reader = QueueReader(build_ingestion_stores(self.harness.adapters), self.uid, self.model if has_llm else None)
+        reader = QueueReader(
+            build_ingestion_stores(self.harness.adapters), self.uid, build_extractor(self.model if has_llm else None)
+        )
         twin = self.twin.memory
-        while await reader.read_messages(twin) or await reader.read_files(twin if has_llm else None):
+        while await reader.read_messages(twin) or await reader.read_files(twin):
             pass
         await self.harness.project_everything()
         await self.harness.projector().step()
@@ -602,9 +604,9 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
         for writer in writers:
             await writer.write("posts", SUSHI)
             jobs.create_task(
-                QueueReader(build_ingestion_stores(harness.adapters), writer.uid, writer.model).read_messages(
-                    writer.twin.memory
-                )
+                QueueReader(
+                    build_ingestion_stores(harness.adapters), writer.uid, build_extractor(writer.model)
+                ).read_messages(writer.twin.memory)
             )
         await all_blocked.wait()
         for writer in writers:

@@ -61,7 +61,7 @@ class Member:
     async def upload(self, file: NewFile | None = None) -> None:
         """Journal a file, by default a long history, and leave its text waiting."""
         place = await receive(self.harness, self.uid, file or build_file("export", self.uid, *HISTORY))
-        await IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=True)).import_file(place)
+        await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
 
     async def find(self, value: ProfileValue) -> None:
         """Journal a statement as a batch of an import does."""

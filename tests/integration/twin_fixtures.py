@@ -12,7 +12,6 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.chat import ChatTurnInput, build_message_event
-from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.decisions import DecisionStore
 from memory.journal.leases import PostgresSnapshots
@@ -29,7 +28,7 @@ from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_answerer, build_matcher, build_twin_jobs
+from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder
 

@@ -187,7 +187,7 @@ def remove_quote_marks(text: str) -> str:
 
 
 def format_quote(text: str) -> str:
-    """Prefix each line with ">", which excludes it from preference extraction."""
+    """Prefix each line with ">", which marks it as quoted."""
     return "\n> " + text.strip().replace("\n", "\n> ") + "\n"
 
 

@@ -1,14 +1,11 @@
-"""Handle chat exports that no parser reads, which are known by their file name or their markup."""
+"""Reject chat pages that no parser reads, which are known by their file name or their markup."""
 
 import re
 from itertools import islice
-from typing import override
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.documents.markup import is_html
-from ingestion.parsers.documents.text import TEXT_SUFFIXES, TextParser, get_suffix
 
-TEXT_FILE_NAME = re.compile(r"whats ?app|(?:^|/)_chat\b[^/]{0,12}\.txt$|(?:^|/)\[line\]|kakaotalk", re.IGNORECASE)
 HTML_FILE_NAME = re.compile(r"(?:^|/)messages?_?\d*\.html?$", re.IGNORECASE)
 MESSAGE_CLASS = re.compile(
     rb"""\bclass=["']?(?:[^"'<>]{0,80} )?"""
@@ -34,22 +31,6 @@ class UnsupportedHtmlChatParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Always raise, like `validate`."""
         raise _build_rejection(name)
-
-
-class UnsupportedTextChatParser(TextParser):
-    """Leaves a text chat to the LLM. Without one it is rejected, because it would pass for the user's notes."""
-
-    @override
-    def can_parse(self, name: str, data: bytes) -> bool:
-        """Return whether a text file is named like an export from WhatsApp, LINE or KakaoTalk."""
-        return get_suffix(name) in TEXT_SUFFIXES and TEXT_FILE_NAME.search(name.replace("\\", "/")) is not None
-
-    @override
-    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse it as free text. Without an LLM, raise `RejectedInputError` with code `unsupported_type`."""
-        if not options.has_llm:
-            raise _build_rejection(name)
-        return super().parse(name, data, options)
 
 
 def _build_rejection(name: str) -> RejectedInputError:

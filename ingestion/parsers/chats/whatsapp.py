@@ -41,7 +41,6 @@ from ingestion.parsers.chats.timestamps import (
 )
 from ingestion.parsers.chats.whatsapp_patterns import is_placeholder
 from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TextParser, decode_head, decode_text, get_suffix
-from ingestion.speakers.labels import is_field_name
 
 _AFTER = r"(?P<after>[^\d\n:\[\]\u2013\u2014-]{0,16}?)"
 _CLOSE = (
@@ -92,7 +91,7 @@ class WhatsAppParser:
 
         WhatsApp writes no Markdown. Such a file is a note with pasted messages, in which an LLM judges who speaks.
         """
-        if options.has_llm and get_suffix(name) in MARKDOWN_SUFFIXES:
+        if get_suffix(name) in MARKDOWN_SUFFIXES:
             return TextParser().parse(name, data, options)
 
         chat_name = name
@@ -254,7 +253,7 @@ class _Chat:
         is_late = bool(at and before and following and before <= following < at - CLOCK_SKEW)
 
         if author:
-            return is_late and is_field_name(author)
+            return is_late and " " not in author  # Such as "Dinner" in a pasted schedule.
         if END_TIME.match(body):
             return True
 

@@ -7,7 +7,6 @@ from datetime import datetime
 from io import StringIO
 from itertools import islice, zip_longest
 
-from ingestion.extraction.fields import is_field
 from ingestion.parsers.base import (
     ByteRange,
     Item,
@@ -170,12 +169,7 @@ def _format_row(header: Cells, row: Cells) -> str:
 
 
 def _format_answer(column: str, cell: str) -> str:
-    """Format a form's question and its answer as one line.
-
-    A question for a known field, such as "Any allergies?", becomes its label. Any other stays a sentence.
-    """
-    if column.endswith("?") and not is_field(column):
-        return f"{column} {cell}"
+    """Format a form's question as the label of its answer: "Any allergies: nuts"."""
     return f"{column.removesuffix('?')}: {cell}"
 
 

@@ -12,8 +12,6 @@ import lxml.etree as etree
 from trafilatura import bare_extraction
 from trafilatura.settings import Document
 
-from ingestion.extraction.attribution import is_home_page
-from ingestion.extraction.bylines import find_byline, may_be_person
 from ingestion.parsers.base import (
     Item,
     ParsedDocument,
@@ -25,7 +23,6 @@ from ingestion.parsers.base import (
 )
 from ingestion.parsers.dates.written_dates import Moment, parse_leading_date
 from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, get_meta, is_html, parse_html
-from parley.profile.extraction import Author
 from parley.text.words import PIECE
 
 _MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
@@ -58,10 +55,10 @@ class WebPageParser:
         return is_html(name, data)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the main text as one "page" item with the author whom it declares or shows, if any.
+        """Parse the main text as one "page" item with the author whom it declares, if any.
 
         `own` stays None, because only the caller knows whether the site is the user's. A page without an address may
-        be their note, so an LLM also gets its callouts and side notes, and judges a byline in its text.
+        be their note, so it keeps its callouts and side notes. Unless it declares an author, it is a continuous text.
 
         Raises:
             RejectedInputError: If the page has no main text or too many elements.
@@ -73,7 +70,7 @@ class WebPageParser:
         site_author = get_meta(tree, "author")
 
         note = None
-        if options.has_llm and not url:
+        if not url:
             for element in tree.xpath(_HIDDEN):
                 element.drop_tree()
             note = deepcopy(tree)
@@ -93,16 +90,7 @@ class WebPageParser:
             builder.add_line(f"# {title}\n")
         start, end = builder.add_line(text)
 
-        own_name, *aliases = options.names or ("",)
-        person = Author(uid="", name=own_name, aliases=aliases)
-        shown = ""
-        if note is None:
-            shown = find_byline(text, person).name or find_byline(builder.text, person).name
-        has_copyright = " " in own_name and re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(own_name)}\b", imprint)
-        is_owner = has_copyright or is_home_page(f"{name} {title}", f"{text}\n{imprint}", person)
-        named = filter(None, (shown, document.author, site_author, own_name if is_owner else ""))
-        author = min(named, key=lambda writer: may_be_person(writer, person), default="")  # Anybody else comes first.
-
+        author = document.author or site_author or ""
         key = normalize_url(url)
         item = Item(
             key=f"page:{key}" if key else "",
@@ -120,7 +108,7 @@ class WebPageParser:
             text_is_upload=False,
             source="website",
             dated=_parse_past_date(document.date, options.now.date()) or _find_update_date(imprint, options.now.date()),
-            items=(item,),
+            items=(item,) if key or author else (),
         ).with_skipped({"Words outside of the main text": (words - Counter(PIECE.findall(builder.text))).total()})
 
 

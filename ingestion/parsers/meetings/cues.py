@@ -9,7 +9,6 @@ from typing import Any
 import webvtt
 
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
-from ingestion.speakers.labels import is_written_like_name
 
 _VOICE = re.compile(r"<v(?:\.[^\s>]+)?\s([^<>]+)>|</v>")  # Teams. webvtt-py reports only a cue's first voice.
 _TAG = re.compile(r"<[^<>]*>")
@@ -58,7 +57,7 @@ def _restore_sentences(turns: list[SpokenTurn]) -> list[SpokenTurn]:
     """
     if 2 * sum(bool(turn.speaker) for turn in turns) > len(turns):
         return turns
-    phrases = {turn.speaker for turn in turns if turn.speaker and not is_written_like_name(turn.speaker)}
+    phrases = {turn.speaker for turn in turns if " " in turn.speaker and turn.speaker.split()[-1].islower()}
     return [SpokenTurn("", f"{turn.speaker}: {turn.text}") if turn.speaker in phrases else turn for turn in turns]
 
 

@@ -47,10 +47,10 @@ def build_meeting_document(
         if text:
             author = short_names[speaker] if are_distinct else speaker
             collector.add(ExportedMessage(author, text, None, thread="Meeting"))
-    return report_unnamed(build_chat_document(name, media_type, "meeting", collector, options))
+    return _report_unnamed(build_chat_document(name, media_type, "meeting", collector, options))
 
 
-def report_unnamed(document: ParsedDocument) -> ParsedDocument:
+def _report_unnamed(document: ParsedDocument) -> ParsedDocument:
     """Add a warning that counts the items without an author, if there are any."""
     if unnamed := sum(not item.author for item in document.items):
         warning = f"Passages without a named speaker are searchable, but were left out of the profile: {unnamed:,}."

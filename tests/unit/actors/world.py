@@ -13,7 +13,6 @@ from graph.projection import build_project_facts
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
-from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
 from negotiation.config import RoomEnvironment, RoomRequest
@@ -40,7 +39,7 @@ from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
-from serving.jobs import build_answerer, build_matcher, build_twin_jobs
+from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal

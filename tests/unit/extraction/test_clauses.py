@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
+from offline.extraction.extractor import OfflineExtractor
 from offline.extraction.sentences import read_sentence
 from offline.extraction.values import ExtractionContext
 from parley.profile.extraction import Author, SourceText
@@ -100,10 +100,6 @@ def test_what_may_be_negated_narrowed_or_somebody_elses_does_not_count(text: str
 def test_short_form_counts_only_in_a_description(text: str) -> None:
     assert read(text, is_description=True) == SHORT_FORMS[text]
     assert read(text, is_description=False) == []
-
-
-def test_short_form_does_not_overrule_an_llm() -> None:
-    assert find_plain_allergies([SourceText(text="Nut allergy.", written_at=NOW, is_description=True)], ANA) == []
 
 
 @pytest.mark.parametrize(

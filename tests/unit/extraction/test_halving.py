@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.limiter import Permit
 from parley.llm.queued import RequestQueue
 from parley.ports import ChatMessage
 from parley.profile.extraction import Author, SourceText
 from parley.settings import ModelSettings
+from serving.jobs import build_extractor
 from tests.fakes.extraction import CarefulExtraction, claim
 
 NOW = datetime(2026, 5, 1, tzinfo=UTC)

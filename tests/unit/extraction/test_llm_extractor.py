@@ -1,7 +1,6 @@
 """What code does with an LLM's extractions. All LLM answers here are scripted."""
 
 import json
-import logging
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
@@ -15,7 +14,6 @@ from hypothesis import strategies as st
 from actors.profile.validity import resolve_entries
 from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
-from ingestion.extraction.job import build_extractor, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS
 from ingestion.extraction.prompts import SYSTEM_PROMPT
 from parley.errors import LlmTooLarge, LlmUnusable
@@ -34,6 +32,7 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity, Skill
 from parley.schedule import Interval, Recurrence, span_days
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.profiles import NOW, make_entry
 
@@ -362,35 +361,10 @@ async def test_a_quote_that_fits_two_files_has_them_read_apart() -> None:
     ]
 
 
-async def test_each_file_keeps_an_allergy_that_the_llm_lists_once() -> None:
-    texts = [source("Celery sends me to hospital."), source("I am allergic to celery.", file=1)]
-    model = ScriptedExtraction([claim("allergy", "to hospital", "celery")])
-    assert [statement.source for statement in (await build_extractor(model).extract(texts, ANA)).statements] == [0, 1]
-
-
 async def test_model_that_is_always_truncated_fails() -> None:
     model = ScriptedExtraction(*[LlmTooLarge("cut")] * 20)
     with pytest.raises(LlmTooLarge):
         await build_extractor(model).extract([source("Hm. " * 200)], ANA)
-
-
-@pytest.mark.parametrize(
-    ("claims", "origins"),
-    [
-        ([], ["offline"]),
-        ([claim("allergy", "to peanuts", "Peanuts")], ["llm"]),
-        ([claim("dislike", "to peanuts", "peanuts")], ["llm", "offline"]),
-        ([claim("not_an_allergy", "to peanuts")], []),
-    ],
-)
-async def test_tables_add_only_an_allergy_that_the_llm_missed(claims: list[ScriptedClaim], origins: list[str]) -> None:
-    extraction = await extract("I am allergic to peanuts. I love tea.", *claims)
-    assert [statement.statement.origin for statement in extraction.statements] == origins
-
-
-async def test_allergy_added_by_the_tables_is_as_secret_as_the_llm_found_its_sentence() -> None:
-    extraction = await extract("I am allergic to peanuts.", claim("dislike", "to peanuts", "peanuts", private=True))
-    assert [statement.statement.private for statement in extraction.statements] == [True, True]
 
 
 @pytest.mark.parametrize("is_secret", [True, False])
@@ -399,25 +373,6 @@ async def test_a_repetition_is_as_secret_as_the_known_entry(is_secret: bool) -> 
     diary = source("Karting is fun.", is_imported=True)
     [found] = (await extract(diary, claim("like", "Karting", "karting"), known=[known])).statements
     assert found.statement.confidential == is_secret
-
-
-class BuggyExtractor:
-    async def extract(
-        self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
-    ) -> Extraction:
-        if any("fado" in text.text for text in texts):
-            raise ValueError("I love fado")
-        return await extract(texts[0], claim("like", "Karting", "karting"))
-
-
-async def test_bug_loses_one_text_and_logs_none_of_its_words(caplog: pytest.LogCaptureFixture) -> None:
-    extraction = await extract_in_isolation(BuggyExtractor(), [source("I love fado"), source("Karting")], ANA)
-    assert ([statement.source for statement in extraction.statements], extraction.cautions) == (
-        [1],
-        {"extractor_error"},
-    )
-    assert {record.levelno for record in caplog.records} == {logging.ERROR}
-    assert "fado" not in str([record.__dict__ for record in caplog.records])
 
 
 async def test_ability_test_fails_both_silence_and_false_constraints() -> None:
@@ -430,12 +385,6 @@ async def test_ability_test_fails_both_silence_and_false_constraints() -> None:
     ]
     eager = [*right, claim("allergy", "sesame", "sesame"), claim("not_eaten", "olives", "olives")]
     assert [len(await check_ability(ScriptedExtraction(answer))) for answer in (right, eager, ())] == [0, 2, 4]
-
-
-@pytest.mark.parametrize(("rest", "count"), [("shrimp give or take", 1), ("shrimp and peanuts", 2)])
-async def test_only_a_listed_allergen_is_added_beside_one_that_the_llm_found(rest: str, count: int) -> None:
-    extraction = await extract(f"I am allergic to {rest}.", claim("allergy", "to shrimp", "shrimp"))
-    assert len(extraction.statements) == count
 
 
 async def test_llm_is_not_given_the_upload_as_the_day_of_writing() -> None:
@@ -453,34 +402,6 @@ async def test_llm_cannot_end_an_undated_allergy_with_an_older_text() -> None:
     assert allergy in list_current(
         await extract(source("Outgrown.", written_at=then), ending, known=[undated]), undated
     )
-
-
-@pytest.mark.parametrize(
-    "text",
-    [
-        "I love sailing. RT @ben_h: Oh no. {}",
-        "I love sailing RT @ben {}",
-        "I love sailing! mt @ben: {}",
-        "I love sailing. RT: @ben Oh no.\n{}",
-        "MT @ben: {} <- I love sailing.",
-        "“@ben: {}” I love sailing.",
-        'I love sailing. "@ben: {}',
-        "I love sailing. “{}” via @zq9",
-        "{} (via @zq9) I love sailing.",
-        "I love sailing.\n{} https://a.example via @zq9",
-        "I love sailing. Ben told me “{}”",
-        "I love sailing. My sister keeps saying '{}'",
-        "I love sailing.\n\n«{}»\n\u2014 Ben Hall",
-        "I love sailing. Ben wrote: Hello. {}",
-        "I love sailing.\n\nBen wrote:\n{}",
-        "[quote=zq9]{}[/quote] I love sailing.",
-    ],
-)
-async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
-    post = source(text.format("I am allergic to peanuts."))
-    offline = await build_extractor(None).extract([post], ANA)
-    assert [found.statement.quote.strip(".!") for found in offline.statements] == ["I love sailing"]
-    assert list_values(await extract(post)) == [], "Code must not add the allergy that the LLM has left out."
 
 
 @pytest.mark.parametrize(

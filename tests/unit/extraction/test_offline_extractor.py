@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from offline.extraction.extractor import OfflineExtractor, find_plain_allergies
+from offline.extraction.extractor import OfflineExtractor
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import Statement
@@ -216,20 +216,6 @@ def test_limit_in_the_reason_for_a_taste_is_listed() -> None:
 
 
 @pytest.mark.parametrize(
-    "text",
-    [
-        "I'm allergic to nuts in any form, so no satay.",
-        "I have asthma, and I'm allergic to nuts (badly).",
-        "For your list: I'm allergic to nuts.",
-        "Sag's keinem, aber ich bin allergisch gegen Nüsse.",
-    ],
-)
-def test_check_on_an_llm_finds_an_allergy_in_a_part_of_a_sentence(text: str) -> None:
-    [found] = find_plain_allergies([SourceText(text=text, written_at=NOW)], ANA)
-    assert found.statement.value == NUT
-
-
-@pytest.mark.parametrize(
     ("text", "busy_days"),
     [
         ("Unavailable: Mondays and Thursdays", [4, 7]),
@@ -289,7 +275,7 @@ def test_only_a_plain_denial_ends_an_allergy(later: str) -> None:
 
 def test_diary_entry_dates_its_statements() -> None:
     diary = SourceText(text="## 3 May 2024\nI love jazz. I'm allergic to nuts.", written_at=NOW, dated_by="upload")
-    [found] = find_plain_allergies([diary], ANA)
+    _, found = OfflineExtractor().extract_sync([diary], ANA).statements
     assert (found.statement.stated_at.date(), found.statement.dated_by) == (date(2024, 5, 3), "header")
 
 

@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 
 from actors.profile.validity import resolve_entries
-from ingestion.extraction.job import build_extractor
 from offline.extraction.extractor import OfflineExtractor
 from parley.errors import LlmUnusable
 from parley.profile.entries import ProfileEntry, Statement
@@ -15,6 +14,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.wording import word_statement
 from parley.profile.work import Capacity
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.profiles import NOW, make_entry
 

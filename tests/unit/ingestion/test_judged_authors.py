@@ -32,7 +32,7 @@ FILES = {
 
 async def import_note(text: str, model: ScriptedExtraction, name: str = "note.md") -> VolatileTwin:
     core = await VolatileTwin(UPLOAD.person, WordsEmbedder(), ManualClock(NOW), model).activate()
-    await core.import_files([parse_upload(core.person, name, text.encode(), NOW, has_llm=True)])
+    await core.import_files([parse_upload(core.person, name, text.encode(), NOW)])
     return core
 
 
@@ -64,6 +64,8 @@ async def test_their_words_reach_the_profile_and_a_ballot(layout: str) -> None:
 @pytest.mark.parametrize(
     "layout",
     [
+        "I am allergic to jargon.",
+        "{}",
         "Ben wrote:\n\n> {}",
         "[4 May 12:31] Ana: Noodles?\n[4 May 12:32] Ben: No. {}\n[4 May 12:33] Ana: I forgot.",
         "Ana » Noodles?\nBen » No. {}\nAna » I forgot.",
@@ -71,25 +73,14 @@ async def test_their_words_reach_the_profile_and_a_ballot(layout: str) -> None:
         "Chat with Ben\n\nAna: Noodles?\nBen: No. {}\nAna: I forgot.",
     ],
 )
-async def test_code_does_not_add_somebody_elses_allergy(layout: str) -> None:
+async def test_code_adds_no_allergy(layout: str) -> None:
     assert await list_keys(await import_note(layout.format(WORDS), ScriptedExtraction([]))) == []
-
-
-@pytest.mark.parametrize(("unsure", "keys"), [([], ["allergy:sesame"]), ([{"n": 1}], [])])
-async def test_a_plain_allergy_is_added_unless_the_llm_doubts_its_author(unsure: list[object], keys: list[str]) -> None:
-    assert await list_keys(await import_note(WORDS, ScriptedExtraction({"statements": [], "unsure": unsure}))) == keys
 
 
 @pytest.mark.parametrize("name", FILES)
 async def test_a_format_hides_none_of_their_words_and_adds_none_of_bens(name: str) -> None:
     core = await import_note(FILES[name], CarefulExtraction(SESAME), name)
     assert await list_keys(core) == ["allergy:sesame"]
-
-
-def test_a_chat_that_names_them_and_every_other_speaker_is_split_by_code() -> None:
-    chat = b"Ben: Shall I book?\nAna: I think so.\nBen: I will."
-    document, _ = parse_upload(UPLOAD.person, "chat.txt", chat, NOW, has_llm=True)
-    assert [item.author for item in document.items] == ["Ben", "Ana", "Ben"]
 
 
 @pytest.mark.parametrize(

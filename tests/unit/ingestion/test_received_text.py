@@ -7,9 +7,9 @@ import pytest
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
-from ingestion.extraction.job import build_extractor
 from offline.extraction.extractor import OfflineExtractor
 from parley.profile.extraction import Author, SourceText
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 from tests.unit.parsers.chats import parse_chat

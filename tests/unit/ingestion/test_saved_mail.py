@@ -40,7 +40,7 @@ async def import_file(name: str, data: bytes) -> Sequence[ProfileEntry]:
     ana = VolatileTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), CarelessModel())
     await ana.activate()
     document, upload = parse_upload(ana.person, name, data, NOW)
-    await ana.import_files([(document, upload.replace(has_llm=True))])
+    await ana.import_files([(document, upload)])
     return ana.twin.memory.fold.profile.entries
 
 

@@ -10,7 +10,6 @@ from typing import Any, cast
 import pytest
 
 from actors.hosting.remote import Invocation
-from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown
 from negotiation.shared.journal import build_submission_events
@@ -27,7 +26,7 @@ from parley.rooms.recommendations import RecommendationRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
 from serving.api.schema import Problem
-from serving.jobs import build_matcher, build_parser, build_twin_jobs
+from serving.jobs import build_extractor, build_matcher, build_parser, build_twin_jobs
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT

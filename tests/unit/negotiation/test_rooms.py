@@ -43,7 +43,7 @@ def rooms(group: Group) -> Rooms:
     async def next_time(person: str) -> datetime:
         return world.clock.advance(timedelta(seconds=1))
 
-    learner = ChoiceLearner(world.journal, world.clock, next_time, is_private=lambda text: False)
+    learner = ChoiceLearner(world.journal, world.clock, next_time)
     return Rooms(world.journal, world.clock, learner=learner)
 
 

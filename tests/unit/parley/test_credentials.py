@@ -1,4 +1,4 @@
-"""Credentials and sensitive statements are detected, and shown only to their owner."""
+"""Credentials are detected, and shown only to their owner."""
 
 import time
 
@@ -6,27 +6,20 @@ import pytest
 
 from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
-from ingestion.extraction.privacy import find_private_spans, is_private
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.records import Memory
-from parley.text.credentials import has_credentials
+from parley.text.credentials import find_credentials, has_credentials
 from tests.fakes.events import make_stated
 from tests.profiles import make_entry
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, MORE_SECRETS, SECRETS, SENSITIVE
 
 
-def test_private_text_detection_has_few_errors() -> None:
-    missed = [text for text in (*SECRETS, *SENSITIVE) if not is_private(text)]
-    hidden = [text for text in HARMLESS if is_private(text)]
-    assert len(missed) <= 1, missed
-    assert len(hidden) <= 1, hidden
-
-
 def test_paraphrased_secrets_are_detected() -> None:
-    assert [text for text in MORE_SECRETS if not is_private(text)] == []
-    assert [text for text in MORE_HARMLESS if is_private(text)] == []
+    assert [text for text in SECRETS if not has_credentials(text)] == []
+    assert [text for text in MORE_SECRETS if not has_credentials(text)] == []
+    assert [text for text in MORE_HARMLESS if has_credentials(text)] == []
 
 
 def test_sensitive_text_is_not_a_credential() -> None:
@@ -43,23 +36,9 @@ def test_unlabelled_number_needs_valid_checksum(text: str) -> None:
 
 @pytest.mark.parametrize("text", ["My PIN:\n4711\n\nI like tea.", "| PIN | 4711 |\n|---|---|\n| tea | yes |"])
 def test_label_and_value_may_span_lines_or_cells(text: str) -> None:
-    hidden = "".join(text[start:end] for start, end in find_private_spans(text))
+    hidden = "".join(text[start:end] for start, end in find_credentials(text))
     assert "4711" in hidden
     assert "tea" not in hidden
-
-
-@pytest.mark.parametrize(
-    ("text", "hidden"),
-    [
-        ("I like tea.\n\nI leave in May.\n\nPlease don't tell anyone.\n\nBye.", "I leave in May."),
-        ("Please don't tell anyone.\n\nI leave in May.\n\nI like tea.", "I leave in May."),
-        ("- I like tea\n- I hate Bob\n- don't tell anyone", "I hate Bob"),
-    ],
-)
-def test_secrecy_request_covers_adjacent_paragraph(text: str, hidden: str) -> None:
-    parts = [text[start:end] for start, end in find_private_spans(text)]
-    assert hidden in parts
-    assert not any("tea" in part for part in parts)
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,8 @@ from typing import Any
 
 import pytest
 
-from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
-from parley.profile.extraction import Author
+from parley.text.block_quotes import find_block_quotes
 from tests.unit.parsers.chats import list_messages, parse_chat
 from tests.unit.parsers.samples.chat_pages import telegram, telegram_message, text
 from tests.unit.parsers.sources import list_own_texts, pack
@@ -22,7 +21,7 @@ STAMP = "13/06/2026, 21:41 - "
 def assert_only_sailing_is_own(document: ParsedDocument) -> None:
     own = ""
     for words in list_own_texts(document, ANA):
-        foreign = find_foreign_spans(words, Author(uid="ana", name=ANA))
+        foreign = find_block_quotes(words)
         own += "".join(char for at, char in enumerate(words) if not any(start <= at < end for start, end in foreign))
     assert SAILING in own
     assert PEANUTS not in own

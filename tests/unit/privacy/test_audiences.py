@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from actors.twin import Twin
-from ingestion.extraction.job import build_extractor
 from parley.profile.entries import Change
 from parley.rooms.debate import Withdrawal
+from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.privacy.group import Group, find_scores, list_ruled_out

@@ -8,21 +8,18 @@ from typing import Any
 
 import pytest
 
-from ingestion.events.chunking import find_pasted
-from ingestion.extraction.job import build_extractor
 from negotiation.commands import CastVote, PostComment
 from negotiation.conflicts import RoomConflict, find_conflict
 from negotiation.rooms import Rooms
 from negotiation.shared.messages import write_comment, write_hiding, write_withdrawal
 from parley.errors import LlmUnavailable
-from parley.events.base import ByteRange
 from parley.events.twin import WordsPosted
 from parley.identity import twin_address
 from parley.journal import select_events
 from parley.ports import ChatMessage
-from parley.profile.extraction import Author
 from parley.rooms.debate import Message
 from parley.rooms.submissions import Reopened
+from serving.jobs import build_extractor
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 from tests.unit.privacy.posts import post
@@ -167,12 +164,9 @@ async def vote_for_pizza(group: Group, room: str) -> None:
 
 @pytest.mark.parametrize("is_reason", [False, True])
 async def test_a_quotation_in_a_comment_is_not_its_authors(group: Group, is_reason: bool) -> None:
-    async def find(uid: str, text: str) -> tuple[ByteRange, ...]:
-        return find_pasted(text, Author(uid=uid, name=uid.title()))
-
     text = "Voilà, see this.\n\n> I love peanut stew."
     command = CastVote("ana", option="pizza", why=text, post_why=True) if is_reason else PostComment("ana", text)
-    await Rooms(group.world.journal, group.world.clock, find_pasted=find).submit(await open_room(group), command)
+    await Rooms(group.world.journal, group.world.clock).submit(await open_room(group), command)
 
     [words] = select_events(await group.world.journal.read_all(twin_address("ana")), WordsPosted)
     [(start, end)] = words.pasted

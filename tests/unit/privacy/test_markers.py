@@ -13,7 +13,6 @@ from pydantic_core import to_json
 from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
-from ingestion.extraction.job import build_extractor
 from negotiation.poll.ballots import build_ballot_paper
 from negotiation.shared.messages import write_comment, write_note, write_withdrawal
 from negotiation.shared.reader import Reader
@@ -28,7 +27,7 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged, Reopened
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from serving.jobs import build_matcher, build_mediator, build_twin_jobs
+from serving.jobs import build_extractor, build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.posts import post, withdraw

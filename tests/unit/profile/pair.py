@@ -10,7 +10,6 @@ from typing import Any
 from actors.profile.forms import Form
 from actors.profile.value_summary import build_summary
 from actors.twin import Twin
-from ingestion.extraction.job import build_extractor
 from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError
 from parley.ports import ChatMessage
@@ -18,7 +17,7 @@ from parley.profile.entries import Statement
 from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
-from serving.jobs import build_matcher
+from serving.jobs import build_extractor, build_matcher
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group, find_scores
 

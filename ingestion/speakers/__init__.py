@@ -1,1 +1,0 @@
-"""Splits free text into the turns of its speakers, for every file format and for pasted text."""
